@@ -4,7 +4,7 @@ package v1alpha1
 //
 // +kubebuilder:validation:XValidation:rule="has(self.names) || has(self.prefixes) || has(self.object) || has(self.deleted)",message="spec.keys selects no keys: set names or prefixes, or object, or deleted"
 // +kubebuilder:validation:XValidation:rule="!has(self.object) || !has(self.names) && !has(self.prefixes) && self.mode != 'Exact'",message="spec.keys.object restores one object: remove names and prefixes, and use the mode Missing or Overwrite"
-// +kubebuilder:validation:XValidation:rule="!has(self.deleted) || !has(self.object) && !has(self.names) && !has(self.prefixes) && self.mode == 'Missing'",message="spec.keys.deleted restores only deleted objects: remove object, names, prefixes and mode"
+// +kubebuilder:validation:XValidation:rule="!has(self.deleted) || !has(self.object) && !has(self.names) && !has(self.prefixes) && (self.mode == 'Missing' || self.mode == 'Overwrite' && !has(self.deleted.helmRelease) && !has(self.deleted.since) && !has(self.deleted.firstRevision))",message="spec.keys.deleted restores only deleted objects, or named objects with the mode Overwrite: remove object, names, prefixes and any other mode"
 type KeyRestoreSpec struct {
 	// Names are single keys. Write a byte that is not printable as \xHH, as kubectl etcd history prints it.
 	// +listType=atomic
@@ -29,7 +29,8 @@ type KeyRestoreSpec struct {
 	// +optional
 	Object *KubernetesObject `json:"object,omitempty"`
 
-	// Deleted selects several deleted Kubernetes objects, which are restored like object.
+	// Deleted selects several Kubernetes objects, which are restored like object. With the mode Overwrite, it selects only by name, and
+	// the objects may exist.
 	// +optional
 	Deleted *DeletedObjects `json:"deleted,omitempty"`
 

@@ -76,18 +76,34 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (past.A
 			notes = append(notes, "Read only the store, because the cluster is unreachable: "+errtext.Line(err))
 		}
 	}
+	read := answer
 	if query.Object != nil {
-		location, err := objects.Reader{Sources: sources}.Locate(ctx, *query.Object)
-		if err != nil && (len(query.Selector.Keys) == 0 || !errors.Is(err, objects.ErrNoControlPlane)) {
-			return past.Answer{}, err
-		}
-		if query.Selector.Keys = append(query.Selector.Keys, location.Keys...); err == nil {
-			notes = append(notes, fmt.Sprintf("Looked for %s under %s/, in namespace %s unless it is cluster-scoped", query.Object, location.Prefix, cmp.Or(query.Object.Namespace, "default")))
-		} else {
-			notes = append(notes, fmt.Sprintf("Read %s as a key only: %s", query.Object, err))
-		}
+		read = answerForObject
 	}
-	result, err := answer(ctx, sources, t, query)
+	result, err := read(ctx, sources, t, query)
+	result.Notes = append(notes, result.Notes...)
+	return result, err
+}
+
+// answerForObject adds the keys of a Kubernetes object to the query.
+func answerForObject(ctx context.Context, sources past.Sources, t task.Task, query task.Query) (result past.Answer, err error) {
+	reader := objects.Reader{Sources: sources}
+	location, unknown := reader.Locate(ctx, *query.Object)
+	if unknown != nil && (len(query.Selector.Keys) == 0 || !errors.Is(unknown, objects.ErrNoControlPlane)) {
+		return past.Answer{}, unknown
+	}
+	query.Selector.Keys = append(query.Selector.Keys, location.Keys...)
+	notes := []string{fmt.Sprintf("Looked for %s under %s/, in namespace %s unless it is cluster-scoped", query.Object, location.Prefix, cmp.Or(query.Object.Namespace, "default"))}
+	if unknown != nil {
+		notes = []string{fmt.Sprintf("Read %s as a key only: %s", query.Object, unknown)}
+	} else if query.Kind == task.History && objects.IsNamespace(*query.Object) {
+		notes = append(notes, "This lists only the Namespace itself. For the objects in it, see "+kubectl.Help("diff"))
+	}
+	if unknown == nil && query.Kind == task.Diff {
+		result, err = reader.DiffObject(ctx, query, location)
+	} else {
+		result, err = answer(ctx, sources, t, query)
+	}
 	result.Notes = append(notes, result.Notes...)
 	return result, err
 }

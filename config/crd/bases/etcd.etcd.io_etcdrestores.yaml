@@ -351,8 +351,9 @@ spec:
                     - name
                     type: object
                   deleted:
-                    description: Deleted selects several deleted Kubernetes objects,
-                      which are restored like object.
+                    description: |-
+                      Deleted selects several Kubernetes objects, which are restored like object. With the mode Overwrite, it selects only by name, and
+                      the objects may exist.
                     properties:
                       etcdPrefix:
                         description: EtcdPrefix is the --etcd-prefix of the kube-apiserver,
@@ -543,9 +544,10 @@ spec:
                 - message: 'spec.keys.object restores one object: remove names and
                     prefixes, and use the mode Missing or Overwrite'
                   rule: '!has(self.object)||!has(self.names)&&!has(self.prefixes)&&self.mode!=''Exact'''
-                - message: 'spec.keys.deleted restores only deleted objects: remove
-                    object, names, prefixes and mode'
-                  rule: '!has(self.deleted)||!has(self.object)&&!has(self.names)&&!has(self.prefixes)&&self.mode==''Missing'''
+                - message: 'spec.keys.deleted restores only deleted objects, or named
+                    objects with the mode Overwrite: remove object, names, prefixes
+                    and any other mode'
+                  rule: '!has(self.deleted)||!has(self.object)&&!has(self.names)&&!has(self.prefixes)&&(self.mode==''Missing''||self.mode==''Overwrite''&&!has(self.deleted.helmRelease)&&!has(self.deleted.since)&&!has(self.deleted.firstRevision))'
               latest:
                 description: Latest restores the last change that is archived when
                   the restore starts. It is rejected if the backup is newer.

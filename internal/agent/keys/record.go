@@ -7,15 +7,18 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 )
 
 const (
@@ -107,9 +110,30 @@ func (r record) decrypt(stored io.Reader) (io.Reader, error) {
 }
 
 func (r record) saveRevisions(ctx context.Context, revisions []int64) error {
+	return r.saveList(ctx, "revisions", revisions)
+}
+
+// saveRollback records the revisions at which a rollback has written Kubernetes objects. A repeated rollback keeps the first list.
+func (r record) saveRollback(ctx context.Context, steps []writeback.Step, revisions []int64) error {
+	var written []int64
+	for i, step := range steps {
+		if revisions[i] > 0 && (kubeobject.Parse(step.Value) != nil || kubeobject.IsEncrypted(step.Value)) {
+			written = append(written, revisions[i])
+		}
+	}
+	if len(written) == 0 {
+		return nil
+	}
+	if err := r.saveList(ctx, "rollback", written); !errors.Is(err, objectstore.ErrExists) {
+		return err
+	}
+	return nil
+}
+
+func (r record) saveList(ctx context.Context, name string, revisions []int64) error {
 	content, err := json.Marshal(revisions)
 	if err == nil {
-		err = r.store.Put(ctx, path.Join(r.directory, "revisions"), strings.NewReader(string(content)))
+		err = r.store.Put(ctx, path.Join(r.directory, name), strings.NewReader(string(content)))
 	}
 	if err != nil {
 		return fmt.Errorf("storing the undo record: %w", err)
@@ -127,17 +151,59 @@ func (r record) load(ctx context.Context) (plan writeback.Plan, revisions []int6
 	if plan, err = r.decode(body); err != nil {
 		return writeback.Plan{}, nil, fmt.Errorf("the undo record %s: %w", r.directory, err)
 	}
-	written, err := r.store.Get(ctx, path.Join(r.directory, "revisions"), 0)
-	if errors.Is(err, objectstore.ErrNotFound) {
+	if revisions, err = r.loadList(ctx, "revisions"); errors.Is(err, objectstore.ErrNotFound) {
 		return plan, nil, nil
-	} else if err != nil {
-		return writeback.Plan{}, nil, err
-	}
-	defer written.Close()
-	if err = json.NewDecoder(written).Decode(&revisions); err == nil && len(revisions) != len(plan.Steps) {
+	} else if err == nil && len(revisions) != len(plan.Steps) {
 		err = fmt.Errorf("the undo record %s has %d revisions for %d keys", r.directory, len(revisions), len(plan.Steps))
 	}
 	return plan, revisions, err
+}
+
+func (r record) loadList(ctx context.Context, name string) (revisions []int64, err error) {
+	body, err := r.store.Get(ctx, path.Join(r.directory, name), 0)
+	if err != nil {
+		return nil, err
+	}
+	defer body.Close()
+	err = json.NewDecoder(body).Decode(&revisions)
+	return revisions, err
+}
+
+// ownWrites reads the undo records of the target. They outlive their EtcdRestores. Only the plans of unfinished restores are decrypted.
+func (r Restore) ownWrites(ctx context.Context, paths []string) (objects.OwnWrites, error) {
+	own := objects.OwnWrites{Since: time.Now().Add(-recordLifetime)}
+	listed, err := r.Sources.Store.List(ctx, path.Join(r.Target.Path(), recordDirectory)+"/")
+	if err != nil {
+		return own, fmt.Errorf("listing the undo records: %w", err)
+	}
+	names := map[string]bool{}
+	for _, object := range listed {
+		names[object.Name] = true
+	}
+	for _, object := range listed {
+		var plan writeback.Plan
+		var revisions []int64
+		other := r.record()
+		switch other.directory = path.Dir(object.Name); path.Base(object.Name) {
+		case "revisions":
+			revisions, err = other.loadList(ctx, "revisions")
+			own.Restored = append(own.Restored, revisions...)
+		case "rollback":
+			revisions, err = other.loadList(ctx, "rollback")
+			own.RolledBack = append(own.RolledBack, revisions...)
+		case "plan":
+			if !names[path.Join(other.directory, "revisions")] {
+				plan, _, err = other.load(ctx)
+			}
+			own.Unfinished = append(own.Unfinished, slices.DeleteFunc(plan.Steps, func(step writeback.Step) bool {
+				return !step.Writes() || !slices.Contains(paths, string(step.Key))
+			})...)
+		}
+		if err != nil && !errors.Is(err, objectstore.ErrNotFound) { // It may have expired meanwhile.
+			return own, fmt.Errorf("looking for earlier restores: %w; specify a time or a revision", err)
+		}
+	}
+	return own, nil
 }
 
 func (r record) decode(stored io.Reader) (writeback.Plan, error) {
@@ -172,8 +238,8 @@ func (r record) decode(stored io.Reader) (writeback.Plan, error) {
 
 // RemoveExpiredRecords deletes the undo records of a cluster that are older than a week. The plan of a record goes first.
 func RemoveExpiredRecords(ctx context.Context, s objectstore.Store, c snapshot.Cluster, now time.Time) error {
-	objects, err := s.List(ctx, path.Join(c.Folder(), recordDirectory)+"/")
-	for _, object := range objects {
+	listed, err := s.List(ctx, path.Join(c.Folder(), recordDirectory)+"/")
+	for _, object := range listed {
 		if now.Sub(object.Modified) > recordLifetime {
 			if err := s.Delete(ctx, object.Name); err != nil && !errors.Is(err, objectstore.ErrRetained) {
 				return err

@@ -36,7 +36,9 @@ func (r Restore) writer() writeback.Writer {
 }
 
 func (r Restore) planner() objects.Planner {
-	return objects.Planner{KeyRestore: r.KeyRestore, Writer: writeback.Writer{Etcd: r.Etcd, Pace: r.Pace}, Sources: objects.Reader{Sources: r.Sources}}
+	return objects.Planner{
+		KeyRestore: r.KeyRestore, Writer: writeback.Writer{Etcd: r.Etcd, Pace: r.Pace}, Sources: objects.Reader{Sources: r.Sources}, OwnWrites: r.ownWrites,
+	}
 }
 
 // Run writes the keys. A repeated run continues with the stored plan, so that each write stays conditional on the revision that was first compared.
@@ -109,6 +111,9 @@ func (r Restore) Undo(ctx context.Context) (task.KeyOutcome, error) {
 		return task.KeyOutcome{}, err
 	}
 	revisions, err := writeback.Write(ctx, r.writer().Etcd, undo.Steps, true)
+	if err == nil {
+		err = r.record().saveRollback(ctx, undo.Steps, revisions)
+	}
 	if err != nil {
 		return task.KeyOutcome{}, err
 	}

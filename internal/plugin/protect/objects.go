@@ -61,6 +61,19 @@ func (f *objectFlags) parseForSpec(argument string) (*v1alpha1.KubernetesObject,
 	return &v1alpha1.KubernetesObject{Kind: object.Kind, Name: object.Name, Namespace: object.Namespace, EtcdPrefix: object.Prefix}, nil
 }
 
+// parseList returns objects for spec.keys.deleted, which has one etcd prefix for all of them.
+func (f *objectFlags) parseList(arguments []string) (objects []v1alpha1.KubernetesObject, err error) {
+	for _, argument := range arguments {
+		object, err := f.parseForSpec(argument)
+		if err != nil {
+			return nil, err
+		}
+		object.EtcdPrefix = ""
+		objects = append(objects, *object)
+	}
+	return objects, nil
+}
+
 // looksLikeObject reports whether a key is probably meant as KIND/NAME.
 func looksLikeObject(key string) bool {
 	parts := kindAndName.FindStringSubmatch(key)

@@ -63,7 +63,7 @@ func diffCommand(access *cli.Access) *cobra.Command {
 	command := p.command(access, &cobra.Command{
 		Use:     "diff [CLUSTER] (KEY | KIND/NAME | --prefix PREFIX) --from TIME [--to TIME]",
 		Short:   "Compare keys between two points in time",
-		Long:    "List the keys that were created, updated or deleted between two points, with their values.",
+		Long:    "List the keys that were created, updated or deleted between two points, with their values. A namespace is compared with the objects in it.",
 		Example: "  kubectl etcd diff demo --prefix /app/ --from '10m ago'\n  kubectl etcd diff demo --prefix /app/ --from 14:00 --to 14:05",
 	})
 	p.pointFlags(command, &p.query.From, "from", "from-revision", "Earlier point")

@@ -121,6 +121,7 @@ func TestRestoreKeys_KeepsBinaryKeysAndObjects(t *testing.T) {
 		"undelete demo deploy/web --in shop --etcd-prefix /t --wait=false":        `"object":{"kind":"deploy","name":"web","namespace":"shop","etcdPrefix":"/t"}`,
 		"undelete demo cm/a cm/other/b --helm-release web --in shop --wait=false": `"deleted":{"objects":[{"kind":"cm","name":"a","namespace":"shop"},{"kind":"cm","name":"b","namespace":"other"}],"helmRelease":"web","namespace":"shop"}`,
 		"restore demo cm/a --in shop":                                             `"object":{"kind":"cm","name":"a","namespace":"shop"},"backupRef":{"name":"new"},"mode":"Overwrite"`,
+		"restore demo cm/a cm/other/b --in shop --etcd-prefix /t":                 `"other"}],"namespace":"shop","etcdPrefix":"/t"},"backupRef":{"name":"new"},"mode":"Overwrite"`,
 		"restore demo --key cm/a --in shop":                                       `"keys":{"object":{"kind":"cm","name":"a","namespace":"shop"}`,
 	} {
 		k, created := archivedCluster(t, true), &v1alpha1.EtcdRestore{}

@@ -42,26 +42,27 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 		return restore(ctx, k, cluster, &flags, out)
 	})
 	command := &cobra.Command{
-		Use:   "restore CLUSTER [KIND/NAME] --backup BACKUP | --at TIME | --revision REVISION | --latest | --survivor",
+		Use:   "restore CLUSTER [KIND/NAME...] --backup BACKUP | --at TIME | --revision REVISION | --latest | --survivor",
 		Short: "Restore a backup or a point in time, or recover from quorum loss",
 		Long: "Create an EtcdRestore. The operator takes a safety backup, stops the members and restores an EtcdBackup onto their volumes. The cluster is unavailable meanwhile. " +
 			"Writes after the backup are discarded. With --manual, the previous data is kept until you run restore confirm or restore rollback.\n\n" +
 			"With a continuous archive, you can restore a point in time, a revision or the last change instead. --backup then only selects the archive, and defaults to the cluster's own.\n\n" +
 			"With --prefix or --key, only those keys are restored, and the cluster stays available. By default, only missing keys are written.\n\n" +
-			"With KIND/NAME, one Kubernetes object gets its earlier content back, by default from before its last change. The cluster stays available.\n\n" +
+			"With KIND/NAME, each named Kubernetes object gets its earlier content back, by default from before its last change, unless that was a restore. " +
+			"A namespace does not include the objects in it. Write KIND/NAMESPACE/NAME for an object outside of --in. The cluster stays available.\n\n" +
 			"With --survivor, a cluster that has lost its quorum recovers from the member with the most recent WAL. Writes that only the other members had are lost.",
 		Example: "  kubectl etcd restore demo --backup before-the-upgrade --manual --wait\n" +
 			"  kubectl etcd restore demo --at 2026-03-01T10:15:30Z --manual --wait\n" +
 			"  kubectl etcd restore demo --prefix /app/ --at '10m ago' --wait\n" +
-			"  kubectl etcd restore demo configmap/settings --in shop --wait\n" +
+			"  kubectl etcd restore demo configmap/settings deployment/web --in shop --wait\n" +
 			"  kubectl etcd restore demo --survivor --manual --wait",
-		Args:              cobra.RangeArgs(1, 2),
+		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
 		PreRunE: func(command *cobra.Command, args []string) error {
 			if err := flags.keys.parseObject(command, args[1:]); err != nil {
 				return err
 			}
-			if flags.keys.spec.Object == nil {
+			if flags.keys.spec.Object == nil && flags.keys.spec.Deleted == nil {
 				command.MarkFlagsOneRequired("backup", "at", "revision", "latest", "survivor")
 			}
 			return errors.Join(flags.keys.check(), flags.target.parse(command))

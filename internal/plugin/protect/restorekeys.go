@@ -43,10 +43,10 @@ func (f *keyFlags) flags(command *cobra.Command) {
 }
 
 func (f *keyFlags) given() bool {
-	return len(f.spec.Prefixes)+len(f.spec.Names) > 0 || f.spec.Object != nil
+	return len(f.spec.Prefixes)+len(f.spec.Names) > 0 || f.spec.Object != nil || f.spec.Deleted != nil
 }
 
-// parseObject selects the Kubernetes object in the arguments after the cluster, or in --key if a flag says where it is.
+// parseObject selects the Kubernetes objects in the arguments after the cluster, or in --key if a flag says where it is.
 func (f *keyFlags) parseObject(command *cobra.Command, names []string) error {
 	if len(names) == 0 && len(f.spec.Names) == 1 && f.where.given() {
 		names, f.spec.Names = f.spec.Names, nil
@@ -60,7 +60,7 @@ func (f *keyFlags) parseObject(command *cobra.Command, names []string) error {
 	} else if len(names) == 0 {
 		return nil
 	}
-	object, err := f.where.parseForSpec(names[0])
+	objects, err := f.where.parseList(names)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,11 @@ func (f *keyFlags) parseObject(command *cobra.Command, names []string) error {
 	if f.given() {
 		return errors.New("restore either a Kubernetes object, or --key and --prefix")
 	}
-	f.spec.Object, f.overwrite = object, true
+	if f.overwrite = true; len(objects) == 1 {
+		f.spec.Object, objects[0].EtcdPrefix = &objects[0], f.where.prefix
+	} else {
+		f.spec.Deleted = &v1alpha1.DeletedObjects{Objects: objects, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix}
+	}
 	return nil
 }
 
@@ -127,6 +131,9 @@ func restoreKeys(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 				return nil
 			}
 			printSkipAdvice(out, restore, done.Conflicts > 0, done.Leased > 0)
+			if done.Created+done.Overwritten+done.Deleted == 0 {
+				return nil
+			}
 		}
 	}
 	fmt.Fprintf(out, "To undo: %s\n", kubectl.Namespace(restore.Namespace).RollBackRestore(restore.Name))

@@ -92,13 +92,8 @@ func (f *undeleteFlags) parse(command *cobra.Command, names []string, spec *v1al
 			kubectl.Help("undelete") + ". " + plainKeyAdvice)
 	}
 	deleted := &v1alpha1.DeletedObjects{HelmRelease: f.release, Namespace: f.where.namespace, EtcdPrefix: f.where.prefix, Intended: f.intended}
-	for _, name := range names {
-		object, err := f.where.parseForSpec(name)
-		if err != nil {
-			return err
-		}
-		object.EtcdPrefix = ""
-		deleted.Objects = append(deleted.Objects, *object)
+	if deleted.Objects, err = f.where.parseList(names); err != nil {
+		return err
 	}
 	if parts := burstRevisions.FindStringSubmatch(f.burst); parts != nil {
 		deleted.FirstRevision, _ = strconv.ParseInt(parts[1], 10, 64) // The pattern limits the digits.

@@ -422,6 +422,7 @@ func TestOtherKindsAccepted(t *testing.T) {
 		"a restore of the own archive":        {kind: "EtcdRestore", spec: keysOf("latest: true")},
 		"a burst and a name":                  {kind: "EtcdRestore", spec: keysOf("keys: {deleted: {firstRevision: 7, lastRevision: 7, objects: [{kind: cm, name: a}], namespace: shop}}")},
 		"a period and a release":              {kind: "EtcdRestore", spec: keysOf("keys: {deleted: {since: '2026-03-01T10:00:00Z', until: '2026-03-01T11:00:00.5Z', helmRelease: web}}")},
+		"overwritten objects":                 {kind: "EtcdRestore", spec: keysOf("keys: {deleted: {objects: [{kind: cm, name: a}, {kind: cm, name: b}]}, mode: Overwrite}")},
 		"an overwritten object":               {kind: "EtcdRestore", spec: keysOf("keys: {object: {kind: cm, name: a}, mode: Overwrite}")},
 		"keys that are undone":                {kind: "EtcdRestore", spec: keysOf("revision: 7, keys: {prefixes: ['']}"), status: "phase: Completed", changed: keysOf("revision: 7, keys: {prefixes: ['']}, completion: RollBack")},
 		"a restore in few words":              {kind: "EtcdRestore", spec: restoreOf("")},

@@ -14,6 +14,8 @@ var keyRestoreRefusals = []refusal{
 	{name: "an object and keys", spec: keysOf("keys: {object: {kind: namespace, name: shop}, names: [a]}"), want: []string{"spec.keys.object restores one object"}},
 	{name: "an object with Exact", spec: keysOf("keys: {object: {kind: namespace, name: shop}, mode: Exact}"), want: []string{"Missing or Overwrite"}},
 	{name: "deleted objects with Overwrite", spec: keysOf("keys: {deleted: {helmRelease: web}, mode: Overwrite}"), want: []string{"restores only deleted objects"}},
+	{name: "a period with Overwrite", spec: keysOf("keys: {deleted: {firstRevision: 8, lastRevision: 9}, mode: Overwrite}"), want: []string{"restores only deleted objects"}},
+	{name: "named objects with Exact", spec: keysOf("keys: {deleted: {objects: [{kind: cm, name: a}]}, mode: Exact}"), want: []string{"restores only deleted objects"}},
 	{name: "only a namespace", spec: keysOf("keys: {deleted: {namespace: shop}}"), want: []string{"spec.keys.deleted selects no objects"}},
 	{name: "a reversed period", spec: keysOf("keys: {deleted: {since: '2026-03-02T10:00:00Z', until: '2026-03-01T10:00:00Z'}}"), want: []string{"until requires an earlier time"}},
 	{name: "the year 1", spec: keysOf("keys: {deleted: {since: '0001-01-01T00:00:00Z'}}"), want: []string{"since must be a time after 2000"}},

@@ -46,6 +46,41 @@ func (u *undeletion) explainConflicts(ctx context.Context, r Planner, conflicts 
 	return nil
 }
 
+// explainOverwritten reports the members that exist with another content as conflicts. If the undelete of a point in time would do nothing else,
+// it is the wrong command, and fails.
+func (u *undeletion) explainOverwritten(ctx context.Context, r Planner) error {
+	idle := r.From != (task.Point{}) && len(u.returning)+len(u.plan.Steps) == 0
+	var names, arguments []string
+	for _, m := range u.rewritten {
+		live, err := u.readObject(ctx, r.Etcd, m.path)
+		if err != nil {
+			return err
+		}
+		if isUnchanged(live, m.stored) {
+			u.plan.Unchanged++
+			continue
+		}
+		u.plan.Steps = append(u.plan.Steps, writeback.Step{Kind: task.Conflict, Key: []byte(m.path), Object: m.nameOutside(u.in)})
+		names = append(names, m.nameOutside(u.in))
+		// The controller of an object with an owner usually reverts it.
+		if len(kubeobject.OwnersOf(m.Object)) == 0 && revertProblem(live, m.stored) == "" {
+			arguments = append(arguments, argumentFor(m.stored))
+			u.warn(m.stored, "has another content now, which stays unless you run: "+u.advice.revert(m.stored, u.pointOf(m.deletion)))
+		}
+	}
+	if !idle || len(names) == 0 {
+		return nil
+	}
+	const shown = 3
+	advice := "see " + kubectl.Help("diff")
+	if len(arguments) > 0 {
+		selected := strings.Join(arguments[:min(len(arguments), shown)], " ") + " " + u.pointOf(u.rewritten[0].deletion)
+		advice += ", and restore them by name, as in: " + u.advice.Revert(selected, "")
+	}
+	return fmt.Errorf("%w: nothing can be undeleted, and an undelete does not repair overwritten objects: %s. To list the changes, %s",
+		writeback.ErrRefused, listed(names, shown), advice)
+}
+
 func (u *undeletion) explainVolume(claim member, live stored) {
 	name, current := volumeNameOf(claim.Object), volumeNameOf(live.Object)
 	path := u.path(kubeobject.Key{Directory: kubeobject.PVs, Name: name})

@@ -26,6 +26,8 @@ type Planner struct {
 	task.KeyRestore
 	writeback.Writer
 	Sources Reader
+	// OwnWrites reads what earlier restores have written. It may omit the writes of other keys than these.
+	OwnWrites func(ctx context.Context, paths []string) (OwnWrites, error)
 }
 
 // request is what the user wants undeleted.
@@ -33,6 +35,8 @@ type request struct {
 	task.Deleted
 	controlPlane
 	targets []target
+	// existing are the named objects that get their earlier content instead. They are not among the targets.
+	existing []stored
 }
 
 // target is an object or a Helm release that the user has named.

@@ -29,7 +29,9 @@ type undeletion struct {
 	intended []string
 	// members are the selected objects as they were, and returning are those that will be written.
 	members, returning map[string]member
-	plan               writeback.Plan
+	// rewritten are the members that exist with other bytes.
+	rewritten []member
+	plan      writeback.Plan
 }
 
 type member struct {
@@ -83,8 +85,11 @@ func (r Planner) selectObjects(ctx context.Context, q request, now present) (u *
 	if len(u.roots) == 1 && u.roots[0].namespace() != "" {
 		u.in = u.roots[0].namespace()
 	}
+	reverted := pathsOf(q.existing)
 	for _, d := range withEffects(u.roots...) {
-		u.addMember(d)
+		if !slices.Contains(reverted, d.path) {
+			u.addMember(d)
+		}
 	}
 	return u, nil
 }
@@ -224,6 +229,9 @@ func (u *undeletion) decide(ctx context.Context, r Planner) (writeback.Plan, err
 	if err := u.explainConflicts(ctx, r, conflicts); err != nil {
 		return writeback.Plan{}, err
 	}
+	if err := u.explainOverwritten(ctx, r); err != nil {
+		return writeback.Plan{}, err
+	}
 	for _, path := range slices.Sorted(maps.Keys(u.returning)) {
 		step, err := u.stepFor(ctx, r, u.returning[path])
 		if err != nil {
@@ -281,8 +289,10 @@ func (u *undeletion) compare(m member) bool {
 		return false
 	case live.terminating, live.exists() && u.isMarkedInvisibly(m):
 		u.returning[m.path] = m
-	case live.exists():
+	case live.has(m.Bytes):
 		u.plan.Unchanged++
+	case live.exists():
+		u.rewritten = append(u.rewritten, m)
 	case kubeobject.IsTerminating(m.Object): // It would be gone anyway.
 	default:
 		u.returning[m.path] = m

@@ -24,20 +24,29 @@ func (s Sources) Get(ctx context.Context, query task.Query) (Answer, error) {
 
 // Diff lists the selected keys that differ between two points, and the gaps of the archive between them.
 func (s Sources) Diff(ctx context.Context, query task.Query) (Answer, error) {
+	answer, existed, err := s.Compare(ctx, Scope{Selector: query.Selector}, query.From, query.To)
+	if !existed {
+		answer.Notes = append(answer.Notes, "Warning: no key matched at either point; check the key or the prefix, or add --in for a Kubernetes object")
+	}
+	return answer, err
+}
+
+// Compare is like [Sources.Diff] for a scope. It also reports whether any key existed at one of the points.
+func (s Sources) Compare(ctx context.Context, scope Scope, first, second task.Point) (answer Answer, existed bool, err error) {
 	s.Approximate = true
-	from, err := s.At(ctx, Scope{Selector: query.Selector}, query.From)
+	from, err := s.At(ctx, scope, first)
 	if err != nil {
-		return Answer{}, err
+		return Answer{}, false, err
 	}
-	to, err := s.At(ctx, Scope{Selector: query.Selector}, query.To)
+	to, err := s.At(ctx, scope, second)
 	if err != nil {
-		return Answer{}, err
+		return Answer{}, false, err
 	}
-	answer := Answer{
+	answer = Answer{
 		Changes: differences(from, to), Notes: []string{fmt.Sprintf("Compared %s with %s", from.Source, to.Source)}, Gaps: slices.Concat(from.Gaps, to.Gaps),
 	}
-	if s.Store == nil {
-		return answer, nil
+	if existed = len(from.Keys)+len(to.Keys) > 0; s.Store == nil {
+		return answer, existed, nil
 	}
 	spans, err := archive.Spans(ctx, s.Store, s.Cluster)
 	for _, h := range holesBetween(spans) {
@@ -45,7 +54,7 @@ func (s Sources) Diff(ctx context.Context, query task.Query) (Answer, error) {
 			answer.Gaps = append(answer.Gaps, h.Gap())
 		}
 	}
-	return answer, err
+	return answer, existed, err
 }
 
 func differences(from, to State) (changes []task.Change) {
