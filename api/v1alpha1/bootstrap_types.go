@@ -25,7 +25,7 @@ type BootstrapSpec struct {
 	// +optional
 	Latest bool `json:"latest,omitempty"`
 
-	// BumpRevision has the same meaning as in an EtcdRestore. With source, it defaults to 0.
+	// BumpRevision has the same meaning as in an EtcdRestore. It is ignored with mirror, which keeps the revisions of the source.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000000000000
 	// +optional

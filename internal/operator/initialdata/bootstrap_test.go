@@ -11,9 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -47,14 +45,22 @@ func TestImport(t *testing.T) {
 	}
 }
 
-// An imported cluster was rolled back, whose clients have written since: they have seen later revisions than the source has. If it began with those once more,
-// clients that cache would keep what they had read. Those of a mirror were never let in, and it has to go on with the revisions of its source.
-func TestAnotherImport(t *testing.T) {
-	for mirror, raised := range map[v1alpha1.MirrorMode]bool{"": true, v1alpha1.MirrorFollow: false} {
+// Clients of the source may have seen later revisions than the import has. A mirror needs the revisions of its source.
+func TestImport_BumpsTheRevision(t *testing.T) {
+	source := importing(t).Cluster().Spec.Bootstrap.Source
+	file := &v1alpha1.BackupReference{Name: "file"}
+	for name, c := range map[string]struct {
+		bootstrap v1alpha1.BootstrapSpec
+		want      int64
+	}{
+		"source":       {v1alpha1.BootstrapSpec{Source: source}, v1alpha1.DefaultBumpRevision},
+		"backup":       {v1alpha1.BootstrapSpec{BackupRef: file}, v1alpha1.DefaultBumpRevision},
+		"explicitly 0": {v1alpha1.BootstrapSpec{Source: source, BumpRevision: new(int64(0))}, 0},
+		"mirror":       {v1alpha1.BootstrapSpec{Source: source, Mirror: v1alpha1.MirrorFollow}, 0},
+	} {
 		s := importing(t)
 		cluster := s.Cluster()
-		cluster.Spec.Bootstrap.Mirror = mirror
-		cluster.Annotations = map[string]string{naming.AnnotationRestoredClusterID: state.Unsettled}
+		cluster.Spec.Bootstrap = &c.bootstrap
 		if err := s.Update(t.Context(), cluster); err != nil {
 			t.Fatal(err)
 		}
@@ -64,8 +70,8 @@ func TestAnotherImport(t *testing.T) {
 			}
 		}
 		restore := &v1alpha1.EtcdRestore{}
-		if !s.Has("demo-bootstrap", restore) || (*restore.Spec.BumpRevision > 0) != raised {
-			t.Errorf("with mirror %q the restore is %+v", mirror, restore.Spec)
+		if !s.Has("demo-bootstrap", restore) || *restore.Spec.BumpRevision != c.want {
+			t.Errorf("%s: the restore is %+v, want a bump of %d", name, restore.Spec, c.want)
 		}
 	}
 }

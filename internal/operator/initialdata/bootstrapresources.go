@@ -49,16 +49,12 @@ func firstRestore(c resources.Cluster) *v1alpha1.EtcdRestore {
 	return restore
 }
 
-// bumpOf is by how much the revisions of a cluster's first data are raised. Clients of the etcd that was backed up may still run, and may
-// have seen later revisions than the backup has. The clients of an etcd outside are stopped before the import, and go on with its revisions,
-// unless this cluster has served them since, and is given its first data anew. A mirror, too, goes on with these revisions, and nobody else is let in.
+// bumpOf returns the minimum increase of the revision for a cluster's first data. Clients of the source may have seen
+// later revisions than its snapshot has. A mirror needs the revisions of its source, and replicates the later ones.
 func bumpOf(c resources.Cluster) int64 {
 	bootstrap := c.Lifecycle().Bootstrap()
-	switch {
-	case bootstrap.Mirror != "":
+	if bootstrap.Mirror != "" {
 		return 0
-	case bootstrap.BumpRevision == nil && (bootstrap.BackupRef != nil || c.Lifecycle().FirstDataDiffers()):
-		return v1alpha1.DefaultBumpRevision
 	}
-	return ptr.Deref(bootstrap.BumpRevision, 0)
+	return ptr.Deref(bootstrap.BumpRevision, v1alpha1.DefaultBumpRevision)
 }

@@ -104,7 +104,8 @@ func TestImport(t *testing.T) {
 	}
 	s.create(s.demo(3, byDefault, beginsWith(source, s.store(), "")))
 	s.settled()
-	if has, want := s.digest(s.connect()), s.digest(old); has != want {
+	has, want := s.digest(s.connect()), s.digest(old)
+	if has.Keys != want.Keys || has.Digest != want.Digest || has.Revision < want.Revision+v1alpha1.DefaultBumpRevision {
 		guarantee.Violated(t, "the cluster has %+v, the etcd outside %+v", has, want)
 	}
 	made := s.becomes("demo-import", "Completed", "Verified", metav1.ConditionTrue)

@@ -1104,7 +1104,8 @@ spec:
                     type: object
                   bumpRevision:
                     description: BumpRevision has the same meaning as in an EtcdRestore.
-                      With source, it defaults to 0.
+                      It is ignored with mirror, which keeps the revisions of the
+                      source.
                     format: int64
                     maximum: 1000000000000
                     minimum: 0
