@@ -353,11 +353,15 @@ type EtcdRestoreStatus struct {
 	// +optional
 	RaftIndex int64 `json:"raftIndex,omitempty"`
 
+	// AuthRevision is the value that etcd's revision of users and roles is raised to, which invalidates all earlier JWTs. 0 leaves it unchanged.
+	// +optional
+	AuthRevision int64 `json:"authRevision,omitempty"`
+
 	// DropsRemovedUsers reports that users and roles removed from the cluster's spec since the backup are not restored.
 	// +optional
 	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`
 
-	// AuthDisabled reports that the backup required authentication, and the restore turned it off because the cluster's spec does not enable it.
+	// AuthDisabled reports that the backup required authentication, and the restore turned it off because the cluster's spec.security.auth.mode is Disabled.
 	// +optional
 	AuthDisabled bool `json:"authDisabled,omitempty"`
 

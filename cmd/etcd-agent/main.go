@@ -68,6 +68,7 @@ func run() int {
 		var final *agent.FinalError
 		if errors.As(err, &final) {
 			code, result.Differs, result.Retained, result.Compacted = task.ExitFinal, final.Differs, final.Retained, final.Compacted
+			result.Protected = final.Protected
 		}
 		fmt.Fprintln(os.Stderr, "etcd-agent:", err)
 	}

@@ -27,6 +27,8 @@ type FinalError struct {
 	// Differs is whether the backup is not what it ought to be, Retained whether the store was told to keep what is to be deleted, and Compacted whether what
 	// is to be compared was compacted meanwhile.
 	Differs, Retained, Compacted bool
+	// Protected reports that the data requires authentication, and the task refuses such data.
+	Protected bool
 }
 
 // Error implements error.
@@ -184,6 +186,8 @@ func classifyError(err error) error {
 		return &FinalError{Err: err}
 	case errors.As(err, &differs), errors.Is(err, snapshot.ErrNoBackup), errors.Is(err, snapshot.ErrUnusable):
 		return &FinalError{Err: err, Differs: true}
+	case errors.Is(err, snapshot.ErrProtected):
+		return &FinalError{Err: fmt.Errorf("%w: set spec.security.auth.mode to Enabled or Disabled", snapshot.ErrProtected), Protected: true}
 	case errors.Is(err, snapshot.ErrNoRoom):
 		return &FinalError{Err: fmt.Errorf("%w with spec.storage of the EtcdCluster", err)}
 	case errors.Is(err, snapshot.ErrIdentity):

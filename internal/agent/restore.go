@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log"
 	"os"
 	"path"
@@ -32,6 +31,7 @@ func (a Agent) target(t task.Task) snapshot.Target {
 		Restore: t.Restore.ID, First: t.Restore.First, Data: a.path(task.Data, "data"), Member: t.Restore.Member, InitialCluster: map[string][]string{},
 		// The cluster is another one than before, and than any that another restore makes.
 		Token: t.Restore.ID, BumpRevision: t.Restore.BumpRevision, RaiseTo: t.Restore.RaiseTo, DisableAuth: t.Restore.DisableAuth, Etcdutl: a.program("etcdutl"),
+		RefuseAuth: t.Restore.RefuseAuth, AuthRevision: t.Restore.AuthRevision,
 	}
 	for member, url := range t.Restore.InitialCluster {
 		target.InitialCluster[member] = []string{url}
@@ -53,7 +53,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 		if err := a.checkRoom(t, from.base, 0); err != nil {
 			return err
 		}
-		if err := snapshot.Read(ctx, from.store, from.base, from.identities, io.Discard); err != nil || from.since == nil {
+		if err := from.checkBase(ctx, t.Restore.RefuseAuth); err != nil || from.since == nil {
 			return err
 		}
 		from.baseIsGood = true
@@ -67,6 +67,18 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 		return task.Result{}, err
 	}
 	return task.Result{Checked: checked}, nil
+}
+
+// checkBase reads the backup through, and refuses protected data if refuseAuth is set.
+func (r restoreSource) checkBase(ctx context.Context, refuseAuth bool) error {
+	var auth snapshot.AuthDetector
+	if err := snapshot.Read(ctx, r.store, r.base, r.identities, &auth); err != nil {
+		return err
+	}
+	if refuseAuth && auth.Enabled() {
+		return snapshot.ErrProtected
+	}
+	return nil
 }
 
 // checkRoom refuses a volume without room for a backup, and for what is added to that. Without a member there is no volume yet.
@@ -144,9 +156,9 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) error {
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return err
 	}
-	err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex)
+	err := cmp.Or(snapshot.RaiseAuthRevision(target), survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex))
 	if errors.Is(err, snapshot.ErrUnknownVersion) && target.RaiseTo == 0 {
-		log.Print("etcd-agent: rolled back without raising the raft index: ", err) // An error would keep the cluster stopped.
+		log.Print("etcd-agent: rolled back without raising the raft index and the auth revision: ", err) // An error would keep the cluster stopped.
 		return nil
 	}
 	if err != nil || target.RaiseTo == 0 {

@@ -20,6 +20,10 @@ type Restore struct {
 	FreeSpace int64 `json:"freeSpace,omitempty"`
 	// DisableAuth is whether the cluster asks nobody who is there, whatever the one did that was backed up.
 	DisableAuth bool `json:"letEverybodyIn,omitempty"`
+	// RefuseAuth fails the task if the data requires authentication. DisableAuth takes precedence when a volume is written.
+	RefuseAuth bool `json:"refuseAuth,omitempty"`
+	// AuthRevision is the value that the revision of users and roles is raised to; 0 leaves it unchanged.
+	AuthRevision uint64 `json:"authRevision,omitempty"`
 	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.
 	Declared *Declared `json:"declared,omitempty"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.

@@ -648,9 +648,15 @@ spec:
             properties:
               authDisabled:
                 description: AuthDisabled reports that the backup required authentication,
-                  and the restore turned it off because the cluster's spec does not
-                  enable it.
+                  and the restore turned it off because the cluster's spec.security.auth.mode
+                  is Disabled.
                 type: boolean
+              authRevision:
+                description: AuthRevision is the value that etcd's revision of users
+                  and roles is raised to, which invalidates all earlier JWTs. 0 leaves
+                  it unchanged.
+                format: int64
+                type: integer
               availableAt:
                 description: AvailableAt is when the cluster became available again.
                 format: date-time

@@ -45,6 +45,10 @@ type Target struct {
 	DisableAuth bool
 	// AuthDisabled, if set, is called if the data had authentication enabled until then.
 	AuthDisabled func()
+	// RefuseAuth fails with [ErrProtected] if the data requires authentication, unless DisableAuth is set.
+	RefuseAuth bool
+	// AuthRevision, unless it is 0, is the lowest revision of users and roles afterwards. It invalidates all earlier JWTs.
+	AuthRevision uint64
 	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
 	Declared *task.Declared
 	// Etcdutl is the program of the minor that the cluster will have.
@@ -171,7 +175,10 @@ func (t Target) fill(ctx context.Context, from Source) error {
 		}
 	}
 	t.progress(StageRestore, 0, from.Size)
-	restoration := restoration{etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump, disableAuth: t.DisableAuth, authDisabled: t.AuthDisabled}
+	restoration := restoration{
+		etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump,
+		disableAuth: t.DisableAuth, authDisabled: t.AuthDisabled, refuseAuth: t.RefuseAuth, authRevision: t.AuthRevision,
+	}
 	if err := restoration.run(ctx, database, t.dataFolders()[0].staged); err != nil {
 		return fmt.Errorf("etcdutl cannot restore %s: %w", from.Name, err)
 	}

@@ -25,6 +25,9 @@ type restoration struct {
 	// disableAuth turns authentication off. If it was on, authDisabled is called, unless that is nil.
 	disableAuth  bool
 	authDisabled func()
+	// refuseAuth and authRevision are as in [Target].
+	refuseAuth   bool
+	authRevision uint64
 }
 
 // MakeData makes a data directory of a database, which becomes part of it. The arguments are those of etcdutl snapshot restore that say whose it is.
@@ -85,14 +88,7 @@ func (r restoration) strip(database, skeleton string) (revision int64, err error
 		if err := replaceSmall(from, to); err != nil {
 			return err
 		}
-		// It is one value, in a bucket that the hash of the key space does not cover (server/storage/schema/auth.go).
-		if auth := to.Bucket([]byte("auth")); auth != nil && r.disableAuth {
-			if r.authDisabled != nil && bytes.Equal(auth.Get([]byte("authEnabled")), []byte{1}) {
-				r.authDisabled()
-			}
-			return auth.Put([]byte("authEnabled"), []byte{0})
-		}
-		return nil
+		return r.adaptAuth(to)
 	})
 	return revision, err
 }

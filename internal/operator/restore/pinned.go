@@ -29,7 +29,9 @@ func PinnedChanges(before, wanted *v1alpha1.EtcdCluster) (refusals []string) {
 			refusals = append(refusals, request.Refusal())
 		}
 	}
-	if !equality.Semantic.DeepEqual(before.Spec.Security.Auth, wanted.Spec.Security.Auth) {
+	// A restore of protected data waits for the mode before it pins the spec.
+	mayAwaitMode := before.Spec.Security.Auth.Mode == "" && lifecycle.Of(before).PinnedFor() == ""
+	if !mayAwaitMode && !equality.Semantic.DeepEqual(before.Spec.Security.Auth, wanted.Spec.Security.Auth) {
 		refusals = append(refusals, "spec.security.auth cannot be changed")
 	}
 	return refusals

@@ -107,3 +107,18 @@ func TestThePinnedSize(t *testing.T) {
 		}
 	}
 }
+
+func TestPinnedChanges_AllowsTheAuthModeThatARestoreWaitsFor(t *testing.T) {
+	before := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{}}}
+	wanted := before.DeepCopy()
+	wanted.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
+	if refusals := restore.PinnedChanges(before, wanted); len(refusals) > 0 {
+		t.Errorf("before the spec is pinned: %q", refusals)
+	}
+	if err := restore.PinnedSpecOf("undo", &before.Spec).Note(before.Annotations); err != nil {
+		t.Fatal(err)
+	}
+	if len(restore.PinnedChanges(before, wanted)) == 0 {
+		t.Error("the pinned mode can be changed")
+	}
+}

@@ -137,6 +137,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 	agent.Task = task.Task{Kind: task.Kind(key.Kind), OperatorVersion: r.Agents.Version, Restore: &task.Restore{
 		ID: string(r.UID), Member: member, InitialCluster: r.PeerURLs, WAL: r.SeparateWAL[member], BumpRevision: uint64(max(r.BumpRevision(), 0)),
 		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
+		AuthRevision: uint64(max(r.Status.AuthRevision, 0)),
 	}}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restoreplan.Compare {
@@ -230,7 +231,7 @@ func (r Target) Identities() []string {
 func (r Target) addStoreInputs(agent *jobs.Agent) {
 	from := r.Backup.Agent("")
 	agent.Store, agent.Task.Cluster, agent.Task.Name = from.Store, from.Task.Cluster, from.Task.Name
-	agent.IdentitySecrets = r.Identities()
+	agent.IdentitySecrets, agent.Task.Restore.RefuseAuth = r.Identities(), r.refusesAuth()
 	if r.Spec.PointInTime != nil {
 		agent.Task.Restore.Moment = r.Spec.PointInTime.Time
 	}
@@ -249,7 +250,7 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 	} else {
 		r.addStoreInputs(agent)
 	}
-	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", !r.Cluster.WantsAuth()
+	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", r.disablesAuth()
 	if r.Status.DropsRemovedUsers {
 		agent.Task.Restore.Declared = r.Cluster.DeclaredNames()
 	}
@@ -258,6 +259,22 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 		agent.EtcdImage = named + ":v" + r.Version()
 	}
 	agent.EtcdImage = naming.Mirrored(r.Agents.Registry, agent.EtcdImage)
+}
+
+// disablesAuth reports whether authentication is turned off in the restored data.
+func (r Target) disablesAuth() bool {
+	if r.Status.Phase == v1alpha1.RestorePhaseFilling && r.Status.AuthRevision == 0 {
+		// An earlier release has begun to write the volumes by this rule, and all members must get the same data.
+		return !r.Cluster.WantsAuth()
+	}
+	return r.Cluster.Spec.Security.Auth.Mode == v1alpha1.AuthDisabled
+}
+
+// refusesAuth reports whether a protected backup has to wait for spec.security.auth.mode: it could lock out the clients
+// and the operator. A drill has no clients, and with TLS the operator's certificate makes it root.
+func (r Target) refusesAuth() bool {
+	keeps := naming.IsDrill(r.EtcdRestore) && r.Cluster.TLS().TalksTLS(state.PlaneClient)
+	return r.Cluster.Spec.Security.Auth.Mode == "" && !keeps
 }
 
 // sameNodeAffinity places a pod on the node of a member.

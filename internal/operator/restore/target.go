@@ -87,6 +87,7 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 		Available:   meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionAvailable),
 		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.Lifecycle().RestoredRevision(), RequiresPlacement: RequiresPlacement(c),
 	}
+	seen.HasAuthMode = c.Spec.Security.Auth.Mode != ""
 	var err error
 	if seen.AwaitsFirstData, err = inventory.AwaitsFirstData(ctx, r.Reader, c); err != nil {
 		return seen, err

@@ -100,6 +100,7 @@ func TestTheSpecAmidARestore(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			before := restored()
+			before.Spec.Security.Auth.Mode = v1alpha1.AuthDisabled
 			wanted := before.DeepCopy()
 			test.change(wanted)
 			elsewhere := restore("other", "Filling")

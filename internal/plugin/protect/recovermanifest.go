@@ -182,7 +182,7 @@ func (s storedCluster) specNote(stored time.Time) string {
 }
 
 func securityNote(security v1alpha1.SecuritySpec) string {
-	return fmt.Sprintf("Check the security settings: authentication %s, client TLS %s, peer TLS %s", cmp.Or(security.Auth.Mode, v1alpha1.AuthDisabled),
+	return fmt.Sprintf("Check the security settings: authentication %s, client TLS %s, peer TLS %s", cmp.Or(security.Auth.Mode, "not set"),
 		cmp.Or(security.TLS.Client.Mode, v1alpha1.ClientTLSRequired), cmp.Or(security.TLS.Peer.Mode, v1alpha1.PeerTLSRequired))
 }
 

@@ -101,7 +101,7 @@ func drillSecurity(c resources.Cluster, of v1alpha1.SecuritySpec) v1alpha1.Secur
 	if made.TLS.Client.Mode == v1alpha1.ClientTLSPermissive {
 		made.TLS.Client.Mode = v1alpha1.ClientTLSRequired
 	}
-	if c.WantsAuth() {
+	if made.Auth.Mode = of.Auth.Mode; c.WantsAuth() {
 		made.TLS.Client.Mode = v1alpha1.ClientTLSRequired
 		root, _ := c.Names().RootSecret()
 		made.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, RootSecret: cmp.Or(of.Auth.RootSecret, &v1alpha1.AuthSecret{Name: root})}

@@ -108,3 +108,14 @@ func TestADrillWithUsers(t *testing.T) {
 		t.Errorf("with users TLS is %q", mode)
 	}
 }
+
+func TestDrill_HasTheAuthModeOfItsCluster(t *testing.T) {
+	c := resourcetest.PlainBackup().Cluster
+	c.Spec.Backup = &v1alpha1.BackupSpec{Store: *resourcetest.PlainBackup().Spec.Store}
+	for _, mode := range []v1alpha1.AuthMode{"", v1alpha1.AuthDisabled, v1alpha1.AuthEnabled} {
+		c.Spec.Security.Auth.Mode = mode
+		if got := drillctrl.Cluster(c, resourcetest.Night, "nightly", 0).Spec.Security.Auth.Mode; got != mode {
+			t.Errorf("got %q, want %q", got, mode)
+		}
+	}
+}

@@ -1,9 +1,37 @@
 package plan
 
+import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+
+// needsAuthMode names the lines with which a restore of protected data continues.
+const needsAuthMode = "The data requires authentication, but the EtcdCluster has no spec.security.auth.mode. To continue, add " +
+	"auth: {mode: Enabled, rootSecret: {name: SECRET}} to spec.security, where the Secret has the data's root password; " +
+	"or auth: {mode: Disabled} to give all clients full access"
+
+// awaitsAuthMode reports whether an agent has refused protected data. It is replaced once the cluster has a mode.
+func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
+	for i := range max(len(o.Recorded.Members), 1) {
+		key := AgentKey{kind, i}
+		agent := o.Agents[key]
+		if !agent.Failed || !agent.Protected || agent.Foreign {
+			continue
+		}
+		if waits = true; o.Cluster.HasAuthMode && !agent.Terminating {
+			d.Actions = append(d.Actions, RemoveAgent{key})
+		}
+	}
+	switch {
+	case waits && o.Cluster.HasAuthMode:
+		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, "Restarting the agents with spec.security.auth.mode")
+	case waits:
+		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoreBlocked, needsAuthMode)
+	}
+	return waits
+}
+
 // recordAuth records how agents adapt the restored data to authentication. The decision is stored before the first volume is written,
 // so that all members get the same data even if the operator is upgraded during the restore.
 func (o Observation) recordAuth(r *Report) {
-	r.DropsRemovedUsers = true
+	r.DropsRemovedUsers, r.AuthRevision = true, o.unseenAuthRevision()
 	if o.Cluster.SimpleTokens {
 		r.RaftIndex = max(o.Recorded.RaftIndex, o.unseenIndex(r.RaisedTo))
 	}
@@ -22,4 +50,17 @@ func (o Observation) rollBackIndex() int64 {
 		return 0
 	}
 	return o.unseenIndex(o.rollBackRevision())
+}
+
+// unseenAuthRevision is a revision of users and roles above the one in any JWT, also from a lost cluster with the same
+// signing key. It is the time in microseconds, which fits the float64 that etcd reads from a token.
+func (o Observation) unseenAuthRevision() int64 { return o.Now.UnixMicro() }
+
+// rollBackAuthRevision is the revision of users and roles for the earlier data in a rollback, or 0 to leave it
+// unchanged. Unless the members were frozen, one of them could reject a write in its WAL that the others have applied.
+func (o Observation) rollBackAuthRevision() int64 {
+	if !o.served() || o.Recorded.EarlierRevision == 0 {
+		return 0
+	}
+	return o.unseenAuthRevision()
 }

@@ -23,6 +23,9 @@ func (o Observation) check(d *Decision) {
 		d.RequeueAfter = stepInterval
 		return
 	}
+	if o.awaitsAuthMode(d, Check) {
+		return
+	}
 	var lacks []string
 	var targets []int64
 	for i, member := range o.checkedFor() {

@@ -16,7 +16,7 @@ import (
 )
 
 // authDisabled describes a restore of protected data into a cluster without authentication.
-const authDisabled = "authentication was turned off, because the EtcdCluster does not enable it. To require the backup's passwords again, " +
+const authDisabled = "authentication was turned off, because the EtcdCluster disables it. To require the backup's passwords again, " +
 	"set spec.security.auth.mode to Enabled, with its root password in rootSecret"
 
 // fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
@@ -35,7 +35,7 @@ func (o Observation) fill(d *Decision) {
 		d.RequeueAfter = immediately
 		return
 	}
-	if o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) {
+	if o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) || o.hadNoData() && o.awaitsAuthMode(d, Fill) {
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)

@@ -108,6 +108,8 @@ type Cluster struct {
 	Deleting bool
 	Paused   bool
 	InMemory bool
+	// HasAuthMode reports whether spec.security.auth.mode is set.
+	HasAuthMode bool
 	// SimpleTokens reports whether clients get simple tokens when they log in.
 	SimpleTokens bool
 	// RequiresPlacement reports whether its members have required pod affinity, anti-affinity or topology spread constraints.

@@ -137,7 +137,7 @@ func (o Observation) writtenSince() string {
 func (o Observation) beginRollBack(d *Decision, why string) {
 	d.Actions, d.RequeueAfter = nil, stepInterval
 	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
-	d.Report.RaftIndex = o.rollBackIndex()
+	d.Report.RaftIndex, d.Report.AuthRevision = o.rollBackIndex(), o.rollBackAuthRevision()
 	next := "rolling back"
 	if o.hadNoData() {
 		next = "discarding the restored data"

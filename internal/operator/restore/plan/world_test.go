@@ -20,6 +20,8 @@ type world struct {
 	// protected is set if the backup requires authentication. warnings are the reasons of the Warning events.
 	protected bool
 	warnings  []string
+	// refusesProtected makes agents refuse the backup while the cluster has no auth mode.
+	refusesProtected bool
 	Observation
 	// volumes is what each member's volume holds, and aside what was moved aside there: IDs of etcd clusters.
 	volumes, aside map[string]string
@@ -253,6 +255,11 @@ func (w *world) work() {
 			continue
 		}
 		agent.Ended = true
+		if w.refusesProtected && !w.Cluster.HasAuthMode && (key.Kind == Check || key.Kind == Fill) {
+			agent.Failed, agent.Protected = true, true
+			w.Agents[key] = agent
+			continue
+		}
 		if trouble := w.fails[key.Kind]; trouble != "" {
 			agent.Failed, agent.Message, agent.Differs = true, trouble, key.Kind == Compare && w.differs
 			w.Agents[key] = agent

@@ -87,7 +87,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: f0a8fb7867
+    etcd.etcd.io/applied-hash: 39a74701aa
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -143,7 +143,7 @@ spec:
         env:
         - name: ETCD_AGENT_TASK
           value: '{"kind":"Revive","operatorVersion":"1","store":{"login":"the service
-            account default of the agent (store.credentialsSecret is not set)"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"letEverybodyIn":true,"bumpRevision":1000000000,"acceptDamage":true}}'
+            account default of the agent (store.credentialsSecret is not set)"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"bumpRevision":1000000000,"acceptDamage":true}}'
         image: gcr.io/etcd-development/etcd:v3.6.16
         name: agent
         resources:

@@ -1,0 +1,84 @@
+package snapshot
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"time"
+
+	"go.etcd.io/bbolt"
+)
+
+// Names in etcd's database (server/storage/schema/auth.go). The hash of the key space does not cover this bucket.
+var (
+	authBucket      = []byte("auth")
+	authEnabledKey  = []byte("authEnabled")
+	authRevisionKey = []byte("authRevision")
+)
+
+// ErrProtected reports that data was not restored because it requires authentication, see [Target.RefuseAuth].
+var ErrProtected = errors.New("the data requires authentication")
+
+// adaptAuth applies the authentication settings of a restore to a database.
+func (r restoration) adaptAuth(tx *bbolt.Tx) error {
+	if err := raiseAuthRevision(tx, r.authRevision); err != nil {
+		return err
+	}
+	auth := tx.Bucket(authBucket)
+	switch {
+	case auth == nil || !bytes.Equal(auth.Get(authEnabledKey), []byte{1}):
+	case r.disableAuth:
+		if r.authDisabled != nil {
+			r.authDisabled()
+		}
+		return auth.Put(authEnabledKey, []byte{0})
+	case r.refuseAuth:
+		return ErrProtected
+	}
+	return nil
+}
+
+// raiseAuthRevision raises the revision of users and roles to at least floor. etcd rejects a JWT with a lower revision.
+//
+// The low bits of the old revision are added. A member that has yet to apply a change of users from its WAL must
+// reach the same revision as the others, because each member decides on its own whether a write is permitted.
+func raiseAuthRevision(tx *bbolt.Tx, floor uint64) error {
+	const lowBits = 1<<20 - 1
+	if floor == 0 {
+		return nil
+	}
+	auth, err := tx.CreateBucketIfNotExists(authBucket)
+	if err != nil {
+		return err
+	}
+	var old uint64
+	if value := auth.Get(authRevisionKey); len(value) == 8 {
+		old = binary.BigEndian.Uint64(value)
+	}
+	if old >= floor {
+		return nil
+	}
+	return auth.Put(authRevisionKey, binary.BigEndian.AppendUint64(nil, floor+old&lowBits))
+}
+
+// RaiseAuthRevision invalidates all JWTs in the database of a stopped member, if [Target.AuthRevision] is set. As with
+// [RaiseRevision], all members must have been frozen. It can be repeated.
+func RaiseAuthRevision(t Target) error {
+	path := databaseOf(t.Data)
+	if t.AuthRevision == 0 || !exists(path) {
+		return nil
+	}
+	if err := CheckVersion(path); err != nil {
+		return err
+	}
+	options := &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType}
+	db, err := bbolt.Open(path, 0o600, options)
+	if err == nil {
+		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.AuthRevision) }), db.Close())
+	}
+	if err != nil {
+		return fmt.Errorf("raising the auth revision of %s: %w", t.Member, err)
+	}
+	return nil
+}
