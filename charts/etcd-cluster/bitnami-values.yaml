@@ -84,7 +84,8 @@ ignoredVariablesIfOff: [ETCD_ENABLE_V2, ETCD_PROXY, ETCD_AUTO_TLS, ETCD_PEER_AUT
   ETCD_START_FROM_SNAPSHOT, ETCD_DISASTER_RECOVERY]
 
 # A value is accepted if it is empty or in "allowed", if the feature in "with" is off, or if the value in "set" is set too.
-# With "migrated", an existingCluster has it already.
+# With "migrated", an existingCluster has it already. "met" replaces the checks of "set" and "migrated": it is a template that
+# prints something if the spec restricts access as the value does. Its context has the fields spec and fullname.
 #
 # The rejection prints "advice", which defaults to naming "set", and "note". Values in backticks get the sub-chart's prefix.
 # "edit" is a template for a map from dotted paths to new values. By default, it copies the value to "set". The rejected
@@ -141,26 +142,25 @@ rejected:
     with: networkPolicy
     set: spec.security.networkPolicy.mode
     advice: set `spec.security.networkPolicy.mode` to Enabled, and list the clients in `spec.security.networkPolicy.clients`
+    note: >-
+      Only that list decides, so the edit moves `networkPolicy.extraIngress` and `networkPolicy.ingressNSMatchLabels` there.
+      It keeps the clients that your values list there, and replaces the list of an `existingCluster`.
+    met: |
+      {{- $own := (.Values.spec.security).networkPolicy | default dict }}
+      {{- $policy := (.spec.security).networkPolicy | default dict }}
+      {{- $lists := or .Values.networkPolicy.extraIngress .Values.networkPolicy.ingressNSMatchLabels }}
+      {{- $bitnami := include "etcd-cluster.policyClients" . | fromJsonArray | uniq }}
+      {{- $clients := $policy.clients | default list | uniq }}
+      {{- $same := and (eq (len $clients) (len $bitnami)) (eq (len $clients) (concat $clients $bitnami | uniq | len)) }}
+      {{- if eq (toString $own.mode) "Disabled" }}true
+      {{- else if and (eq (toString $policy.mode) "Enabled") (or $same (and (kindIs "slice" $own.clients) (not $lists))) }}true
+      {{- end }}
     edit: |
-      {{- $policy := deepCopy .Values.networkPolicy }}
-      {{- include "etcd-cluster.renderValue" (list . $policy "extraIngress") }}
+      {{- $own := ((.Values.spec.security).networkPolicy).clients | default list }}
       {{ .set }}: Enabled
-      spec.security.networkPolicy.clients:
-      - podSelector: {matchLabels: { {{ .fullname }}-client: "true"}}
-      {{- range ((.Values.spec.security).networkPolicy).clients }}
-      - {{ toJson . }}
-      {{- end }}
-      {{- with $policy.ingressNSMatchLabels }}
-      - namespaceSelector: {matchLabels: {{ include "etcd-cluster.strings" . }}}
-        podSelector: {matchLabels: {{ include "etcd-cluster.strings" $policy.ingressNSPodMatchLabels }}}
-      {{- end }}
-      {{- range $policy.extraIngress }}
-      {{- if or (not .ports) (regexMatch `"port":(2379\b|"client")` (toJson .ports)) }}
-      {{- range .from | default (list (dict "anyone" dict)) }}
-      - {{ toJson . }}
-      {{- end }}
-      {{- end }}
-      {{- end }}
+      spec.security.networkPolicy.clients: {{ concat (include "etcd-cluster.policyClients" . | fromJsonArray) $own | uniq | toJson }}
+      {{ if .Values.networkPolicy.extraIngress }}networkPolicy.extraIngress: []{{ end }}
+      {{ if .Values.networkPolicy.ingressNSMatchLabels }}networkPolicy.ingressNSMatchLabels: ""{{ end }}
   - values: [networkPolicy.allowExternalEgress]
     allowed: [true]
     with: networkPolicy
@@ -198,10 +198,13 @@ rejected:
   - {values: [auth.token.enabled], allowed: [true], with: auth, migrated: true, set: spec.security.auth.tokens.type, edit: "{{ .set }}: Simple"}
   - {values: [auth.token.type], allowed: [jwt], with: auth, migrated: true, set: spec.security.auth.tokens.type, edit: "{{ .set }}: Simple"}
   - values: [auth.token.ttl]
-    allowed: [10m]
     with: jwt
-    migrated: true
     set: spec.config.auth-token-ttl
+    note: That restarts running members. Helm applies Bitnami's default of 10m to a new cluster, but helm template and Argo CD cannot check whether it is new.
+    met: |
+      {{- $seconds := (.spec.config | default dict) | dig "auth-token-ttl" 0 | int }}
+      {{- $limit := include "etcd-cluster.flagValue" (list . "auth-token-ttl" .Values.auth.token.ttl) | default 600 | int }}
+      {{- if and $seconds (or (le $seconds $limit) (eq (toString .Values.auth.token.ttl) "10m")) }}true{{ end }}
     edit: '{{ .set }}: {{ include "etcd-cluster.flagValue" (list . "auth-token-ttl" .value) | default "600" | quote }}'
   - values: [auth.token.privateKey.existingSecret]
     with: jwt

@@ -24,8 +24,9 @@ auth:
   client:
     # -- Require TLS from clients. Their certificate and the CA are in the Secret `<name>-client-tls`.
     secureTransport: false
-    # -- With TLS, require a client certificate. Bitnami's default is `false`.
-    enableAuthentication: true
+    # -- (bool) With TLS, require a client certificate. Bitnami's default is `false`.
+    # @default -- `true`; an `existingCluster` keeps its setting
+    enableAuthentication: "true"
   peer:
     # -- (bool) Use mutual TLS between members.
     # @default -- `true`; an `existingCluster` keeps its setting

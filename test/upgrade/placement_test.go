@@ -102,7 +102,7 @@ func TestClusterChart_RendersNoTemplateInSpecOrUnusedValues(t *testing.T) {
 	if !strings.Contains(strings.Join(documents, ""), "{{ .Release.Name }}") {
 		t.Errorf("the chart has rendered a template in spec: %s%s", refused, documents)
 	}
-	unused := "existingCluster: old, service: {annotations: " + broken + "}, persistence: {enabled: false, annotations: " + broken + "}"
+	unused := "existingCluster: old, auth: {client: {secureTransport: true}},\n service: {annotations: " + broken + "}, persistence: {enabled: false, annotations: " + broken + "}"
 	if _, refused := renderYAML(unused); refused != "" {
 		t.Errorf("the chart refuses a template in annotations that it does not apply: %s", refused)
 	}

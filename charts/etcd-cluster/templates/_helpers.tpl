@@ -43,6 +43,12 @@ this chart ignores, expects that Secret even if it sets no password.
 {{- end }}
 {{- end }}
 
+{{/* Not empty if the operator generates the password in the chart's Secret. Without lookup, the chart would generate another one at each sync. */}}
+{{- define "etcd-cluster.operatorFillsSecret" -}}
+{{- if and (include "etcd-cluster.hasSecret" .) (not .Values.auth.rbac.rootPassword)
+  (not (lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .))) (not (include "etcd-cluster.hasLookup" .)) }}true{{ end }}
+{{- end }}
+
 {{/* The Secret and key with the root password, as JSON. A parent chart may pass a context that has only Values, Chart and Release. */}}
 {{- define "etcd-cluster.rootSecret" -}}
 {{- $rbac := .Values.auth.rbac }}

@@ -40,11 +40,14 @@ would change the running clusters of earlier releases. The arguments are the roo
 {{- $alias := lookup "v1" "Service" $root.Release.Namespace $fullname }}
 {{- $tls := ($values.spec.security).tls | default dict }}
 {{- $clientTLS := or $values.auth.client.secureTransport ($tls.client).mode (eq (include "etcd-cluster.valueAt" (list $values "client.secureTransport")) "true") }}
+{{- /* A takeover with Helm 3 applies the value spec only in the next upgrade. */}}
+{{- $wanted := mergeOverwrite (deepCopy $spec) (deepCopy $values.spec) }}
+{{- $client := dig "security" "tls" "client" dict $wanted }}
 {{- $features := dict
   "loadBalancer" (has "LoadBalancer" $types) "nodePorts" (without $types "ClusterIP")
   "otherAliasType" (and $values.existingCluster (not (has (first $types) (list (last $types) (dig "spec" "type" "" $alias)))))
   "networkPolicy" (ne (include "etcd-cluster.valueAt" (list $values "networkPolicy.enabled")) "false")
-  "auth" $auth "anonymous" (not (or $auth (and $values.auth.client.secureTransport $values.auth.client.enableAuthentication)))
+  "auth" $auth "anonymous" (not (or $auth (and (eq (toString $client.mode) "Required") (ne (toString $client.clientCertificates) "Disabled"))))
   "jwt" (and $auth (ne (toString ($spec.security.auth.tokens).type) "Simple"))
   "clientTLS" (and $clientTLS (ne (toString ($tls.client).mode) "Disabled"))
   "peerTLS" (and ($values.auth.peer).secureTransport (not $values.auth.peer.useAutoTLS) (ne (toString ($tls.peer).mode) "Disabled"))
@@ -71,12 +74,13 @@ would change the running clusters of earlier releases. The arguments are the roo
 {{- range $row := ($root.Files.Get "bitnami-values.yaml" | fromYaml).rejected }}
 {{- $explicit := include "etcd-cluster.valueAt" (list $values (toString .set)) | trimPrefix "false" }}
 {{- $adopted := or .migrated (include "etcd-cluster.valueAt" (list (dict "spec" $spec) (toString .set)) | trimPrefix `"Disabled"` | trimPrefix "false") }}
-{{- if and (dig (toString .with) true $features) (not $explicit) (not (and $values.existingCluster $adopted)) }}
+{{- if and (dig (toString .with) true $features) (or .met (not (or $explicit (and $values.existingCluster $adopted)))) }}
 {{- $allowed := list "" }}
 {{- range .allowed }}{{ $allowed = append $allowed (toJson . | trimAll `"`) }}{{ end }}
 {{- range $path := .values }}
 {{- $json := include "etcd-cluster.valueAt" (list $values $path) }}
 {{- if has (trimAll `"` $json) (append $allowed (get $current $path | toJson | trimAll `"`)) }}
+{{- else if and $row.met (tpl $row.met (merge (dict "spec" $wanted "fullname" $fullname) $root) | trim) }}
 {{- else if and $migratedLoadBalancer (has $path (list "service.loadBalancerSourceRanges" "service.externalTrafficPolicy")) }}
 {{- /* The edit would create a second load balancer, and leave the one that clients use unchanged. */}}
 {{- $patch := printf `{"spec":{%q:%s}}` (trimPrefix "service." $path) $json | replace "'" `\u0027` }}

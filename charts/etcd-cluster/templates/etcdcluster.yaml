@@ -89,12 +89,17 @@
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
 {{- $placement := pick $values "affinity" "topologySpreadConstraints" | toJson }}
 {{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" dict }}
+{{- if include "etcd-cluster.operatorFillsSecret" . }}
+{{- $_ := set $object.annotations "etcd-cluster/generated-secret" (include "etcd-cluster.fullname" .) }}
+{{- end }}
+{{- include "etcd-cluster.applyDefaultTTL" (list . $object.spec) }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}
 {{- include "etcd-cluster.checkValues" (list . $object.spec) }}
 {{- include "etcd-cluster.checkSelectors" (list . $object.spec $placement) }}
 {{- include "etcd-cluster.checkFlags" (list . $object.spec $config $values.extraEnvVars) }}
+{{- include "etcd-cluster.checkAccess" (list . $object.spec $config) }}
 {{- include "etcd-cluster.checkAliases" (list . $object.spec) }}
 apiVersion: etcd.etcd.io/v1alpha1
 kind: EtcdCluster

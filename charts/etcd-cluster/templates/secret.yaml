@@ -10,6 +10,7 @@
 {{- else if and (not $given) (not $stored) (include "etcd-cluster.restoresData" .) }}
 {{- include "etcd-cluster.reject" (list . $edit (print "the data from spec.bootstrap or spec.backup.initialData may have a root password that a generated one would replace: " $advice)) }}
 {{- end }}
+{{- $empty := include "etcd-cluster.operatorFillsSecret" . }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -22,10 +23,16 @@ metadata:
     {{- if not $given }}
     etcd-cluster/generated: "true"
     {{- end }}
+    {{- if $empty }}
+    # Argo CD then neither applies nor prunes this Secret, so a password that is already there stays.
+    argocd.argoproj.io/hook: Skip
+    {{- end }}
     # The PVCs outlive the release, and their data needs this password.
     helm.sh/resource-policy: keep
   {{- end }}
 type: Opaque
+{{- if not $empty }}
 data:
   etcd-root-password: {{ ternary ($stored | default (randAlphaNum 32 | b64enc)) (include "etcd-cluster.string" $given | b64enc) (empty $given) | quote }}
+{{- end }}
 {{- end }}

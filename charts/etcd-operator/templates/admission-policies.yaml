@@ -217,6 +217,12 @@ spec:
       expression: >-
         oldObject == null || oldObject.type == 'kubernetes.io/basic-auth' && has(oldObject.metadata.labels)
         && 'etcd.etcd.io/cluster' in oldObject.metadata.labels
+    # The cluster chart's root password is written once: into a new Secret, or into the empty one that the chart has marked.
+    - name: chartPassword
+      expression: >-
+        object.type == 'Opaque' && has(object.data) && size(object.data) == 1 && 'etcd-root-password' in object.data
+        && object.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true'
+        && (oldObject == null || !has(oldObject.data) && oldObject.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true')
     - name: tokenKey
       expression: object.type == 'Opaque' && object.metadata.name.endsWith('-token-key')
     # The certificate of the webhook belongs to no object.
@@ -228,10 +234,10 @@ spec:
     - expression: "request.operation != 'DELETE'"
       message: the etcd operator may not delete Secrets
     - expression: >-
-        request.operation == 'DELETE' || variables.webhook || variables.password
+        request.operation == 'DELETE' || variables.webhook || variables.password || variables.chartPassword
         || (object.type == 'kubernetes.io/tls' || variables.tokenKey) && (variables.controlled || variables.orphanKept || variables.retained)
       message: the etcd operator may only write Secrets with the certificates, generated passwords and signing keys of EtcdClusters
-    - expression: request.operation == 'DELETE' || variables.webhook || variables.wasControlled || variables.wasPassword || variables.orphanKept
+    - expression: request.operation == 'DELETE' || variables.webhook || variables.wasControlled || variables.wasPassword || variables.orphanKept || variables.chartPassword
       message: the etcd operator may only change Secrets that belong to an EtcdCluster
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -19,6 +19,9 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	if step.Name == c.Names().TokenKeySecretName() {
 		return writeTokenKeys(ctx, w, c)
 	}
+	if HasChartSecret(c) && step.Name == c.Names().RootPassword().Name {
+		return writeChartSecret(ctx, w, c, step.Name)
+	}
 	before, problem, err := ReadAuthSecret(ctx, w.Live, c, step.Name)
 	switch {
 	case err != nil:

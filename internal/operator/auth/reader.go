@@ -150,6 +150,7 @@ func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster,
 		err = r.readGeneratedPassword(ctx, c, a, state.RootUser, root)
 	} else {
 		err = r.readUserPassword(ctx, c, a, state.RootUser, c.Names().RootPassword())
+		a.checkChartSecret(c)
 	}
 	if err != nil {
 		return err
@@ -175,7 +176,7 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 	case a.Wanted && AuthSecretDue(c, secret):
 		a.SecretsDue = append(a.SecretsDue, name)
 	}
-	if a.addPassword(user, secret, KeyPassword) && user == state.RootUser && isGenerated(secret) {
+	if a.addPassword(user, secret, KeyPassword) && user == state.RootUser && isGenerated(secret, KeyPassword) {
 		a.GeneratedRoot = name
 	}
 	return nil
@@ -183,10 +184,10 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 
 // isGenerated reports whether the operator has written the password in a Secret. A user who changes it becomes the manager
 // of that field. Unlike an annotation, this also works for the Secrets of earlier releases.
-func isGenerated(secret *corev1.Secret) bool {
+func isGenerated(secret *corev1.Secret, key string) bool {
 	return slices.ContainsFunc(secret.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		fields, _ := json.Marshal(entry.FieldsV1)
-		return entry.Manager == naming.FieldManager && bytes.Contains(fields, []byte(`"f:`+KeyPassword+`"`))
+		return entry.Manager == naming.FieldManager && bytes.Contains(fields, []byte(`"f:`+key+`"`))
 	})
 }
 

@@ -30,7 +30,10 @@ var adviceCases = []struct {
 		want: `client:{externalTrafficPolicy:Local,loadBalancerClass:a.io/b,loadBalancerSourceRanges:[192.0.2.0/24],name:shop-etcd,nodePort:31379,type:LoadBalancer}
 			loadBalancerIP:192.0.2.1,loadBalancerSourceRanges:[192.0.2.0/24]`,
 	},
-	{values: "existingCluster: old, service: {type: LoadBalancer, annotations: {a.io/internal: true}}", want: "client:{annotations:{a.io/internal:true},type:LoadBalancer}"},
+	{
+		values: "existingCluster: old, service: {type: LoadBalancer, annotations: {a.io/internal: true}}",
+		want:   "client:{annotations:{a.io/internal:true},type:LoadBalancer}", lookup: true,
+	},
 	{values: "args: [--max-wals=7, --max-txn-ops=256], spec: {config: {max-wals: '9'}}", want: "max-txn-ops:256,max-wals:9"},
 	{values: "service: {ports: {client: 12379}}, containerPorts: {client: 4001}", want: "port:12379 port:4001"},
 	{
@@ -230,7 +233,7 @@ func TestClusterChart_DeletesNoAliasUnannounced(t *testing.T) {
 		r := chartRelease{t, newName(), fixed}
 		kubectl(t, "create", "namespace", r.namespace)
 		if strings.Contains(fixed, "existing") {
-			cluster := object(t, "demo", "{size: 3, services: {aliases: [{name: store, port: 4001}]}}")
+			cluster := object(t, "demo", "{size: 3, security: {auth: {mode: Enabled}}, services: {aliases: [{name: store, port: 4001}]}}")
 			cluster.SetNamespace(r.namespace)
 			if err := api().Create(t.Context(), cluster, client.FieldOwner("kubectl-etcd")); err != nil {
 				t.Fatal(err)

@@ -16,7 +16,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
-// nestedChoices add and drop whole objects, to which the API server adds defaults. Each can also be unset.
+// nestedChoices add and drop whole objects, to which the API server adds defaults. Each can also be unset,
+// so none is a NetworkPolicy or a root Secret: the API server rejects an update that omits those.
 var nestedChoices = [][]string{
 	{
 		"spec.backup.store.volume.claimName=a,spec.backup.continuous.keepFor=48h", "spec.backup.store.volume.claimName=a",
@@ -24,9 +25,9 @@ var nestedChoices = [][]string{
 	},
 	{"spec.storage.autoGrow.limit=50Gi", "persistence.size=2Gi", "spec.storage.wal.size=1Gi"},
 	{"spec.maintenance.window.schedule=@daily,spec.maintenance.window.duration=2h", "spec.maintenance.compaction.mode=Periodic"},
-	{"spec.notifications.urlSecret.name=hook", "spec.security.networkPolicy.mode=Enabled"},
+	{"spec.notifications.urlSecret.name=hook", "spec.security.networkPolicy.mode=Disabled"},
 	{"replicaCount=5", "spec.size=3"},
-	{"auth.rbac.create=false", "auth.rbac.existingSecret=root"},
+	{"auth.rbac.create=false"},
 	{"auth.client.secureTransport=true", "auth.client.secureTransport=true,auth.client.enableAuthentication=false"},
 	{"podLabels.team=b", "resources.limits.memory=1Gi", "autoCompactionRetention=1h"},
 }
@@ -36,7 +37,7 @@ func takeOverAndEdit(t *testing.T) chartRelease {
 	r := chartRelease{t, newName(), "existingCluster=demo"}
 	kubectl(t, "create", "namespace", r.namespace)
 	apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+r.namespace+`},
-		spec: {size: 1, storage: {size: 1Gi}, config: {max-txn-ops: "256"}, podTemplate: {metadata: {labels: {team: a}}}}}`)
+		spec: {size: 1, storage: {size: 1Gi}, config: {max-txn-ops: "256"}, security: {auth: {mode: Enabled}}, podTemplate: {metadata: {labels: {team: a}}}}}`)
 	r.specWith()
 	kubectl(t, "patch", "etcdcluster/demo", "--namespace", r.namespace, "--type=merge", "--patch", `{"spec":{"config":{"max-txn-ops":"512"}}}`)
 	return r

@@ -109,7 +109,7 @@ func TestClusterChart_MatchesItsValuesAfterEachSuccess(t *testing.T) {
 			kubectl(t, "create", "namespace", r.namespace)
 			if strings.HasPrefix(fixed, "existing") {
 				apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+r.namespace+`},
-					spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {tls: {client: {mode: Disabled}}},
+					spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {auth: {mode: Disabled}, tls: {client: {mode: Disabled}}},
 					podTemplate: {spec: {tolerations: [{key: a}]}}}}`)
 			}
 			r.walk(rand.New(rand.NewPCG(seed, 0)), steps)
@@ -121,7 +121,7 @@ func TestClusterChart_RemovesWhatTheCreatorOfTheClusterOwnsToo(t *testing.T) {
 	r := chartRelease{t, newName(), "existingCluster=demo"}
 	kubectl(t, "create", "namespace", r.namespace)
 	apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+r.namespace+`},
-		spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {tls: {client: {mode: Disabled}}},
+		spec: {size: 1, storage: {size: 1Gi}, config: {auto-compaction-retention: 1h}, security: {auth: {mode: Disabled}, tls: {client: {mode: Disabled}}},
 		podTemplate: {metadata: {labels: {team: a}}, spec: {tolerations: [{key: a}], env: [{name: TZ, value: UTC}]}}}}`)
 	with, without := []int{0, 0, 0, 0, 1, 0, 0}, []int{0, 0, 0, 1, 0, 1, 0}
 	if output, err := r.upgrade(with, "--set", "extraEnvVars[0].name=TZ,extraEnvVars[0].value=UTC"); err != nil {

@@ -44,7 +44,8 @@ func TestClusterChart_ExplainsHowToRestrictAMigratedCluster(t *testing.T) {
 	namespace := newName()
 	kubectl(t, "create", "namespace", namespace)
 	apply(t, `{apiVersion: etcd.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: demo, namespace: `+namespace+`},
-		spec: {services: {aliases: [{name: shop-etcd}]}, security: {networkPolicy: {mode: Enabled}}}}`)
+		spec: {services: {aliases: [{name: shop-etcd}]}, security: {auth: {mode: Enabled},
+		networkPolicy: {mode: Enabled, clients: [{podSelector: {matchLabels: {shop-etcd-client: "true"}}}]}}}}`)
 	apply(t, `{apiVersion: v1, kind: Service, metadata: {name: shop-etcd, namespace: `+namespace+`, labels: {etcd.etcd.io/cluster: demo}},
 		spec: {type: LoadBalancer, loadBalancerSourceRanges: [192.0.2.0/24], ports: [{port: 2379}]}}`)
 	install := strings.Fields("install shop " + clusterChart + " --take-ownership --force-conflicts --namespace " + namespace +
@@ -56,8 +57,8 @@ func TestClusterChart_ExplainsHowToRestrictAMigratedCluster(t *testing.T) {
 		t.Fatalf("want a command that changes the existing load balancer, and no edit: %s", rejection)
 	}
 	kubectl(t, append(strings.Fields(command[1]), command[2])...)
-	if notes, err := ask(t, "after the patch", "helm", install...); err != nil || !strings.Contains(notes, "WARNING: networkPolicy does not decide") {
-		t.Fatalf("want an installation with a warning about networkPolicy, got %v: %s", err, notes)
+	if output, err := ask(t, "after the patch", "helm", install...); err != nil {
+		t.Fatalf("want an installation, got %v: %s", err, output)
 	}
 	got, err := ask(t, "", "kubectl", "get", "service/shop-etcd", "etcdcluster/demo", "--namespace", namespace,
 		"--output", "jsonpath={.items[0].spec.loadBalancerSourceRanges} {.items[1].spec.services.client.type}")

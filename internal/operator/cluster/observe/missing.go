@@ -31,7 +31,7 @@ func (r *Reader) MissingObjects(ctx context.Context, c resources.Cluster) (probl
 	}
 	problems = append(problems, r.Missing(ctx, c.Namespace, kube.MemberReferences(c.AddedToPod()))...)
 	problems = append(problems, r.Missing(ctx, c.Namespace, notification.NotificationReferences(c.Spec.Notifications))...)
-	if _, made := c.Names().RootSecret(); c.WantsAuth() && !made {
+	if _, made := c.Names().RootSecret(); c.WantsAuth() && !made && !auth.HasChartSecret(c) {
 		add(auth.PasswordProblem(ctx, r.Reader, c, state.RootUser, c.Names().RootPassword()))
 	}
 	for _, user := range c.Spec.Security.Auth.Users {
