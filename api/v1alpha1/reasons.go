@@ -249,6 +249,8 @@ const (
 	ReasonOpenToAllClients = "OpenToAllClients"
 	// The data has another root password than the one that the operator has generated. It stays until you supply a password.
 	ReasonRootPasswordUnknown = "RootPasswordUnknown"
+	// The password of a user with the role root has changed, but its earlier JWTs stay valid until you replace your own signing key.
+	ReasonSigningKeyOutdated = "SigningKeyOutdated"
 	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it
 	// is unused.
 	ReasonNameTaken = "NameTaken"

@@ -133,6 +133,7 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonRestartBlocked:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonSecretMissing:        {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonRootPasswordUnknown:  {Class: ClassConfiguration, Severity: SeverityWarning},
+	v1alpha1.ReasonSigningKeyOutdated:   {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonLoginRefused:         {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonAuthNotManaged:       {Class: ClassConfiguration, Severity: SeverityWarning},
 	v1alpha1.ReasonOpenToAllClients:     {Class: ClassConfiguration, Severity: SeverityWarning},

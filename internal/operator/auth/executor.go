@@ -4,9 +4,13 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -17,7 +21,7 @@ const passwordBytes = 32
 // WriteAuthSecret writes one of the operator's own Secrets of passwords. A password that is there is kept.
 func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, step authplan.WriteAuthSecret) error {
 	if step.Name == c.Names().TokenKeySecretName() {
-		return writeTokenKeys(ctx, w, c)
+		return writeTokenKeys(ctx, w, c, step.KeyHistory)
 	}
 	if HasChartSecret(c) && step.Name == c.Names().RootPassword().Name {
 		return writeChartSecret(ctx, w, c, step.Name)
@@ -39,22 +43,32 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 }
 
 // writeTokenKeys generates or copies a JWT signing key if none matches the spec, and removes old keys that no member mounts.
-func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster) error {
+func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster, history string) error {
 	keys, err := ReadTokenKeys(ctx, w.Live, c)
 	if err != nil {
 		return err
 	}
-	if keys.SecretDue == "" {
+	if history != "" && keys.current != "" && history != keys.history.String() {
+		keys.history = parseKeyHistory(history)
+	} else if keys.SecretDue == "" {
 		return &kube.StaleError{What: "Secret " + c.Names().TokenKeySecretName() + " or the members have changed"}
 	}
-	if c.CurrentTokenKey(keys.Needed) == "" {
+	added := ""
+	if keys.history.currentKey(c, keys.Needed) == "" {
 		key := keys.Given
 		if key == nil {
 			key = []byte(randomSecret())
 		}
-		keys.Needed[c.TokenKeyName(key)] = key
+		added = c.TokenKeyName(key)
+		keys.Needed[added] = key
 	}
+	keys.history.Revoked = slices.DeleteFunc(keys.history.Revoked, func(name string) bool {
+		return name == added || keys.Needed[name] == nil
+	})
 	secret := c.TokenKeySecret(keys.Needed)
+	if keys.history.Key != "" {
+		metav1.SetMetaDataAnnotation(&secret.ObjectMeta, naming.AnnotationKeyHistory, keys.history.String())
+	}
 	if keys.retained {
 		c.Retain(secret)
 	}

@@ -57,6 +57,8 @@ type State struct {
 	TokenKey string
 	// TokenSecret has the signing keys. It may be nil.
 	TokenSecret *corev1.Secret
+	// keys is what was read from that Secret.
+	keys TokenKeys
 	// Login is how the operator logs in; nil if it has no password.
 	Login *etcd.Login
 	// secrets are those of others that were read, by name, and versions those of all that were.
@@ -80,7 +82,7 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 	if err != nil {
 		return nil, err
 	}
-	a.Tokens, a.TokenKey, a.TokenSecret = keys.Tokens, keys.next, keys.Secret
+	a.keys, a.Tokens, a.TokenKey, a.TokenSecret = keys, keys.Tokens, keys.next, keys.Secret
 	hadKey := len(resources.TokenKeysOf(held.PodSpecs(c))) > 0 || keys.AwaitsFirstKey && inventory.HaveData(held.Claims)
 	a.Tokens.Lost = hadKey && keys.SecretDue != "" && keys.Secret == nil && keys.Given == nil
 	return a, nil
@@ -273,6 +275,12 @@ func usable(password []byte) bool { return len(password) > 0 && len(password) <=
 
 // Query reads the users and roles from the member at an address, which is empty if no member is available.
 func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, address string) state.Auth {
+	auth := r.queryStore(ctx, recorded, a, address)
+	auth.Tokens = a.checkKeyHistory(state.AuthSettled(recorded.Auth, a.Wanted, a.Hash))
+	return auth
+}
+
+func (r *Reader) queryStore(ctx context.Context, recorded state.Report, a *State, address string) state.Auth {
 	auth := a.Auth
 	if address == "" || !auth.Wanted && recorded.Auth == nil && a.Login == nil {
 		return auth

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -30,8 +31,11 @@ type TokenKeys struct {
 	Needed map[string][]byte
 	// Given is the key in spec.security.auth.tokens.signingKey, if it has not been copied yet.
 	Given []byte
-	// next is the name of the key for pod templates.
-	next string
+	// current is the name of the stored key that matches the spec, if any. next is the key for pod templates.
+	current, next string
+	history       keyHistory
+	// fromSpec reports whether the spec names a signing key, which only the user can replace.
+	fromSpec bool
 	// retained reports whether the Secret has no owner on purpose.
 	retained bool
 }
@@ -56,7 +60,8 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	if err != nil {
 		return keys, err
 	}
-	current, mounted := c.CurrentTokenKey(stored), resources.TokenKeysOf(members)
+	current, mounted := keys.history.currentKey(c, stored), resources.TokenKeysOf(members)
+	keys.current, keys.fromSpec = current, c.Spec.Security.Auth.Tokens.SigningKey != nil
 	keys.Needed = map[string][]byte{}
 	for name, key := range stored {
 		if name == current || slices.Contains(mounted, name) {
@@ -79,7 +84,8 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	return keys, nil
 }
 
-// readStored returns the keys in the Secret, and records whether it is retained. Retained keys count only together with their
+// readStored returns the keys in the Secret, and records its history and whether it is retained.
+// Retained keys count only together with their
 // data, because a new database must not accept the tokens of an earlier one.
 func (k *TokenKeys) readStored(ctx context.Context, live client.Reader, c resources.Cluster, hasMembers bool) (map[string][]byte, error) {
 	if k.Secret == nil {
@@ -91,6 +97,7 @@ func (k *TokenKeys) readStored(ctx context.Context, live client.Reader, c resour
 		}
 	}
 	k.retained = c.IsRetained(k.Secret) && c.RetainsSecret(k.Secret.Name)
+	k.history = parseKeyHistory(k.Secret.Annotations[naming.AnnotationKeyHistory])
 	return k.Secret.Data, nil
 }
 

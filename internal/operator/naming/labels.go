@@ -82,6 +82,8 @@ const (
 	AnnotationSince = "etcd.etcd.io/since"
 	// AnnotationValidity lists the recent certificates of a Secret for applications: when each was written, and when it expires.
 	AnnotationValidity = "etcd.etcd.io/validity"
+	// AnnotationKeyHistory records the passwords with which users could log in under the JWT signing key in a Secret.
+	AnnotationKeyHistory = "etcd.etcd.io/key-history"
 	// AnnotationRetained marks a Secret that has no owner because it is retained with the PVCs.
 	AnnotationRetained = "etcd.etcd.io/retained"
 	// AnnotationRequested is, on the Secret of a plane's authorities, that cert-manager has been asked for certificates.

@@ -57,6 +57,10 @@ type Tokens struct {
 	// SecretDue is the name of the key's Secret if it must be written, and Problem is why it cannot be.
 	SecretDue string
 	Problem   reporting.Problem
+	// History is the new history of the key if it must be written, and HistorySecret is the name of its Secret.
+	History, HistorySecret string
+	// RotatesFor is a user with the role root whose changed password makes that history revoke the key.
+	RotatesFor string
 }
 
 // AuthStore is what etcd says of its users and roles.

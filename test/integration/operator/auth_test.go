@@ -410,7 +410,8 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 	s := newScene(t)
 	s.become(rootLogin)
 	s.operate()
-	s.running(3, authOn)
+	// With JWTs, the operator's new password would rotate the signing key, and so restart the members.
+	s.running(3, authOn, tokens(v1alpha1.AuthTokens{Type: v1alpha1.AuthTokenSimple}))
 	s.secures("it is turned on")
 	s.sealed()
 	before := s.pods()
@@ -488,6 +489,16 @@ func TestAuth_TokensSurviveRestartsUntilKeyRotation(t *testing.T) {
 	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
 		t.Errorf("after the key rotation: %v", err)
 	}
+	token, before := s.token("admin", "the admin's"), s.pods()
+	if err := s.listUsersWithToken(token); err != nil {
+		t.Fatalf("before the password change: %v", err)
+	}
+	s.setPassword("admin-password", "another one")
+	s.rolled(before)
+	s.secures("the key is rotated after the password change")
+	if err := s.listUsersWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
+		t.Errorf("after the password change: %v", err)
+	}
 	if secret, err := s.secret("demo-token-key"); err != nil || len(secret.Data) != 1 {
 		t.Errorf("the Secret has %d keys, want 1: %v", len(secret.Data), err)
 	}
@@ -514,6 +525,14 @@ func (s *scene) putWithToken(token string) error {
 	ctx, cancel := context.WithTimeout(metadata.AppendToOutgoingContext(s.Context(), rpctypes.TokenFieldNameGRPC, token), 10*time.Second)
 	defer cancel()
 	_, err := s.byCertificate("demo-client-tls").Put(ctx, "written/by-token", "value")
+	return err
+}
+
+// listUsersWithToken sends an administrative call, for which etcd does not check the age of a JWT.
+func (s *scene) listUsersWithToken(token string) error {
+	ctx, cancel := context.WithTimeout(metadata.AppendToOutgoingContext(s.Context(), rpctypes.TokenFieldNameGRPC, token), 10*time.Second)
+	defer cancel()
+	_, err := s.byCertificate("demo-client-tls").UserList(ctx)
 	return err
 }
 

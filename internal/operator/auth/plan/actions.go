@@ -7,7 +7,11 @@ import (
 )
 
 // WriteAuthSecret creates or updates a Secret with the password of root or the operator, or with the JWT signing key.
-type WriteAuthSecret struct{ Name string }
+type WriteAuthSecret struct {
+	Name string
+	// KeyHistory, if set, replaces the history of the signing key.
+	KeyHistory string
+}
 
 // Describe implements [Action].
 func (a WriteAuthSecret) Describe() state.Description {

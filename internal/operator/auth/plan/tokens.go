@@ -10,6 +10,9 @@ import (
 
 // TokenKeyActions stores a new signing key, or removes keys that no member uses.
 func TokenKeyActions(t state.Tokens) []state.Action {
+	if t.History != "" {
+		return []state.Action{WriteAuthSecret{Name: t.HistorySecret, KeyHistory: t.History}}
+	}
 	if t.SecretDue == "" {
 		return nil
 	}
@@ -21,6 +24,10 @@ func TokenKeyStatus(t state.Tokens) reporting.Problem {
 	if t.Lost {
 		return reporting.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Generating a JWT signing key, because Secret " + t.SecretDue +
 			" is missing. Clients must log in again, unless you supply the previous key in spec.security.auth.tokens.signingKey"}
+	}
+	if t.RotatesFor != "" {
+		return reporting.Problem{Reason: v1alpha1.ReasonChangingAuth,
+			Message: "Rotating the JWT signing key to revoke the earlier tokens of user " + t.RotatesFor}
 	}
 	if t.SecretDue != "" {
 		return reporting.Problem{Reason: v1alpha1.ReasonChangingAuth, Message: "Updating the JWT signing key in Secret " + t.SecretDue}
