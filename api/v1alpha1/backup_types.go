@@ -8,13 +8,17 @@ import (
 // BackupSpec configures the store, schedule and retention of a cluster's backups.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.timeZone) || has(self.schedule)",message="timeZone requires schedule: set schedule, or remove timeZone"
+// +kubebuilder:validation:XValidation:rule=`has(self.encryption) || !has(oldSelf.encryption) || size(oldSelf.encryption.recipients) == 0`,message=`backups are encrypted: keep spec.backup.encryption, or add "encryption: {recipients: []}" to spec.backup to store them unencrypted`,fieldPath=".encryption",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!self.?store.?s3.hasValue() || has(self.store.s3.serverSideEncryption) || !oldSelf.?store.?s3.?serverSideEncryption.hasValue() || size(oldSelf.store.s3.serverSideEncryption) == 0`,messageExpression=`'the server encrypts backups: add "serverSideEncryption: %s" to spec.backup.store.s3 to keep that, or set it to "" to use the default of the bucket'.format([oldSelf.store.s3.serverSideEncryption])`,fieldPath=".store.s3.serverSideEncryption",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!self.?secondary.?store.?s3.hasValue() || has(self.secondary.store.s3.serverSideEncryption) || !oldSelf.?secondary.?store.?s3.?serverSideEncryption.hasValue() || size(oldSelf.secondary.store.s3.serverSideEncryption) == 0`,messageExpression=`'the server encrypts backups: add "serverSideEncryption: %s" to spec.backup.secondary.store.s3 to keep that, or set it to "" to use the default of the bucket'.format([oldSelf.secondary.store.s3.serverSideEncryption])`,fieldPath=".secondary.store.s3.serverSideEncryption",reason=FieldValueRequired
 type BackupSpec struct {
 	// Store is where backups are stored. It is the default for the cluster's EtcdBackups.
 	// +kubebuilder:validation:XValidation:rule=`(!has(self.s3) || !has(self.s3.endpoint) || !self.s3.endpoint.matches('^[^/]+//[^/]+/+[^/]')) && (!has(self.gcs) || !has(self.gcs.endpoint) || !self.gcs.endpoint.matches('^[^/]+//[^/]+/+[^/]'))`,messageExpression=`'endpoint %s must not have a path: use the fields bucket and prefix'.format([has(self.s3) ? self.s3.endpoint : self.gcs.endpoint])`
 	// +required
 	Store BackupStore `json:"store"`
 
-	// Encryption encrypts backups and the archive. It also applies to EtcdBackups without a store of their own.
+	// Encryption encrypts backups and the archive. It also applies to EtcdBackups without a store of their own. To turn it
+	// off, set recipients to an empty list.
 	// +optional
 	Encryption *BackupEncryption `json:"encryption,omitempty"`
 

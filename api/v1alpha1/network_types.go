@@ -3,14 +3,19 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // NetworkPolicySpec restricts connections to the members. It requires a network plugin that enforces NetworkPolicies.
+//
+// +kubebuilder:validation:XValidation:rule=`has(self.mode) || !has(oldSelf.mode) || oldSelf.mode != 'Enabled'`,message=`the NetworkPolicy is enabled: add "mode: Enabled" to spec.security.networkPolicy to keep it, or "mode: Disabled" to remove it`,fieldPath=".mode",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.mode) || (!has(self.clients) || oldSelf.hasValue() && has(oldSelf.value().clients) && oldSelf.value().clients == self.clients) && (!has(self.metrics) || oldSelf.hasValue() && has(oldSelf.value().metrics) && oldSelf.value().metrics == self.metrics)`,message=`clients and metrics have no effect without a mode: add "mode: Enabled" to spec.security.networkPolicy, or "mode: Disabled" to allow all sources`,fieldPath=".mode",reason=FieldValueRequired,optionalOldSelf=true
+// +kubebuilder:validation:XValidation:rule=`has(self.clients) || !has(oldSelf.clients) || !has(self.mode) || self.mode != 'Enabled' || !has(oldSelf.mode) || oldSelf.mode != 'Enabled' || size(oldSelf.clients) == 1 && has(oldSelf.clients[0].podSelector) && !has(oldSelf.clients[0].namespaceSelector) && !has(oldSelf.clients[0].podSelector.matchLabels) && !has(oldSelf.clients[0].podSelector.matchExpressions)`,message=`the policy has a list of clients: keep it, or add "clients: [{podSelector: {}}]" to spec.security.networkPolicy to allow all pods in the namespace`,fieldPath=".clients",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.metrics) || !has(oldSelf.metrics) || !has(self.mode) || self.mode != 'Enabled' || !has(oldSelf.mode) || oldSelf.mode != 'Enabled' || size(oldSelf.metrics) == 1 && has(oldSelf.metrics[0].podSelector) && !has(oldSelf.metrics[0].namespaceSelector) && !has(oldSelf.metrics[0].podSelector.matchLabels) && !has(oldSelf.metrics[0].podSelector.matchExpressions)`,message=`the policy has a list of metrics: keep it, or add "metrics: [{podSelector: {}}]" to spec.security.networkPolicy to allow all pods in the namespace`,fieldPath=".metrics",reason=FieldValueRequired
 type NetworkPolicySpec struct {
 	// Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
-	// peers listed below.
+	// peers listed below. Unset means Disabled, but it must be set together with clients or metrics, and cannot be removed while
+	// it is Enabled.
 	// +optional
 	Mode NetworkPolicyMode `json:"mode,omitempty"`
 
 	// Clients may connect to port 2379. Defaults to all pods in the cluster's namespace. An empty list allows no clients.
-	// +kubebuilder:default={{podSelector: {}}}
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	// +optional
@@ -18,7 +23,6 @@ type NetworkPolicySpec struct {
 
 	// Metrics may connect to port 2381, which serves metrics and health checks but no data. Defaults to all pods in the cluster's
 	// namespace. An empty list allows only the kubelet. Entries have the fields of clients.
-	// +kubebuilder:default={{podSelector: {}}}
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	// +optional

@@ -60,8 +60,8 @@ type S3Store struct {
 	// +optional
 	CASecret *SecretName `json:"caSecret,omitempty"`
 
-	// ServerSideEncryption requests encryption by the server: AES256 or aws:kms.
-	// +kubebuilder:validation:Enum=AES256;"aws:kms"
+	// ServerSideEncryption requests encryption by the server: AES256 or aws:kms. An empty string ends that request.
+	// +kubebuilder:validation:Enum=AES256;"aws:kms";""
 	// +optional
 	ServerSideEncryption string `json:"serverSideEncryption,omitempty"`
 
@@ -191,12 +191,12 @@ type SecretName struct {
 
 // BackupEncryption encrypts what is stored with age (https://age-encryption.org).
 type BackupEncryption struct {
-	// Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup.
-	// +kubebuilder:validation:MinItems=1
+	// Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup. An
+	// empty list turns encryption off.
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=64
 	// +kubebuilder:validation:XValidation:rule=`self.all(r, r.matches('^age1[02-9ac-hj-np-z]{58}$'))`,message="recipients are public keys of age, as age-keygen prints them: age1 and 58 more letters and digits"
-	// +listType=set
+	// +listType=atomic
 	// +required
 	Recipients []string `json:"recipients"`
 

@@ -83,8 +83,8 @@ func (b Backup) KeyRestoreAgent(restore *v1alpha1.EtcdRestore, target resources.
 	}
 	// The undo record has values of the target and of the backup.
 	encryption := cmp.Or(b.Status.Encryption, b.Encryption())
-	if target.Spec.Backup != nil {
-		encryption = cmp.Or(target.Spec.Backup.Encryption, encryption)
+	if own := target.Spec.Backup; own != nil && own.Encryption != nil && len(own.Encryption.Recipients) > 0 {
+		encryption = own.Encryption
 	}
 	if encryption != nil {
 		agent.Task.Recipients = encryption.Recipients

@@ -77,6 +77,9 @@ func (c Cluster) admitSource(members networkingv1.NetworkPolicyPeer) networkingv
 // admit is the rule that lets peers connect to a port, beside those who always may. To Kubernetes a rule that names nobody lets
 // in everybody: it is what anyone gets, and there is none if nobody may.
 func admit(port int, peers []v1alpha1.NetworkPeer, always ...networkingv1.NetworkPolicyPeer) (rules []networkingv1.NetworkPolicyIngressRule) {
+	if peers == nil { // Unlike an empty list, an unset one allows all pods in the namespace.
+		peers = []v1alpha1.NetworkPeer{{PodSelector: &v1alpha1.LabelSelector{}}}
+	}
 	rule := networkingv1.NetworkPolicyIngressRule{From: slices.Clone(always), Ports: policyPorts(port)}
 	for _, peer := range peers {
 		if peer.Anyone != nil {

@@ -137,6 +137,7 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 	} else {
 		r.notes = append(r.notes, s.specNote(storedAt))
 	}
+	completeModes(&spec.Security)
 	r.notes = append(r.notes, securityNote(spec.Security))
 	if spec.Paused, spec.Migration = false, nil; spec.Size != nil && *spec.Size == 0 {
 		spec.Size = nil
@@ -212,7 +213,7 @@ func (r *recoveredCluster) adaptBackup(recipients []string, identity string) {
 		own.ServiceAccountName, own.ImagePullSecrets = cmp.Or(agent.ServiceAccountName, own.ServiceAccountName), append(own.ImagePullSecrets, agent.ImagePullSecrets...)
 		spec.Backup.Agent = own
 	}
-	if len(recipients) == 0 && spec.Backup.Encryption == nil {
+	if own := spec.Backup.Encryption; len(recipients) == 0 && (own == nil || len(own.Recipients) == 0) {
 		return
 	}
 	encryption := cmp.Or(spec.Backup.Encryption, &v1alpha1.BackupEncryption{Recipients: recipients})

@@ -28,7 +28,7 @@ storage: {medium: Disk, size: 10Gi, retention: {whenDeleted: Retain, whenScaled:
 security:
   tls: {client: {mode: Required}, peer: {mode: Required}, certificates: {duration: 2160h1s, authorityDuration: 87600h, overlap: 1h}}
   auth: {}
-  networkPolicy: {clients: [{podSelector: {}}], metrics: [{podSelector: {}}]}
+  networkPolicy: {}
 podTemplate: {metadata: {}, spec: {imagePullPolicy: IfNotPresent, terminationGracePeriodSeconds: 30}}
 deletionProtection: Disabled
 services: {client: {type: ClusterIP}}
@@ -78,7 +78,7 @@ func TestDefaults(t *testing.T) {
 // TestNobodyMayConnect: an empty list is not the default, also not after a program in Go has read and written it.
 func TestNobodyMayConnect(t *testing.T) {
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: newName()}}
-	cluster.Spec.Security.NetworkPolicy.Clients = []v1alpha1.NetworkPeer{}
+	cluster.Spec.Security.NetworkPolicy = v1alpha1.NetworkPolicySpec{Mode: v1alpha1.NetworkPolicyEnabled, Clients: []v1alpha1.NetworkPeer{}}
 	if err := api().Create(t.Context(), cluster); err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func TestNobodyMayConnect(t *testing.T) {
 		}
 		clients, _, _ := unstructured.NestedSlice(stored.Object, "spec", "security", "networkPolicy", "clients")
 		metrics, _, _ := unstructured.NestedSlice(stored.Object, "spec", "security", "networkPolicy", "metrics")
-		if clients == nil || len(clients) > 0 || len(metrics) != 1 {
+		if clients == nil || len(clients) > 0 || metrics != nil {
 			t.Errorf("clients are %v, readers of metrics %v", clients, metrics)
 		}
 		cluster.Spec.Paused = true
@@ -339,7 +339,7 @@ func TestAccepted(t *testing.T) {
 		"replaced in Go's words":           "healing: {memberUnhealthyAfter: 168h0m0s}",
 		"replaced after seconds":           "healing: {memberUnhealthyAfter: 604800s}",
 		"growth in numbers":                "storage: {size: 1073741824, autoGrow: {limit: 2147483648}}",
-		"users before they are asked for":  "security: {auth: {users: [{name: app, roles: [a]}], roles: [{name: a}]}}",
+		"users before they are asked for":  "security: {auth: {mode: Disabled, users: [{name: app, roles: [a]}], roles: [{name: a}]}}",
 		"users while TLS begins":           "security: {tls: {client: {mode: Permissive}}, auth: {mode: Enabled, users: [{name: app}]}}",
 		"users with passwords alone":       "security: {auth: {mode: Enabled, users: [{name: app, passwordSecret: {name: a}}]}}",
 		"as much as there can be":          auth("roles: " + many(100, "{name: role-%d, permissions: "+many(100, "{access: ReadWrite, key: k%d}")+"}") + ", users: " + many(100, "{name: user-%d, roles: "+many(16, "role-%d")+"}")),

@@ -44,7 +44,7 @@ var backupRefusals = []refusal{
 	{name: "a provider that is none", spec: "backup: {store: {gcs: {bucket: etcd, workloadIdentityProvider: prod}}}", want: []string{"spec.backup.store.gcs.workloadIdentityProvider", "prod"}},
 	{name: "a claim elsewhere", spec: "backup: {store: {volume: {claimName: ../a}}}", want: []string{"spec.backup.store.volume.claimName", "../a"}},
 	{name: "a path that leaves", spec: "backup: {store: {volume: {claimName: a, path: ../b}}}", want: []string{"spec.backup.store.volume.path", "separated by single slashes"}},
-	{name: "no recipients", spec: backed("encryption: {recipients: []}"), want: []string{"spec.backup.encryption.recipients", "at least 1"}},
+	{name: "no recipients", spec: backed("encryption: {}"), want: []string{"spec.backup.encryption.recipients", "Required"}},
 	{name: "a private key", spec: backed("encryption: {recipients: [AGE-SECRET-KEY-1QQQ]}"), want: []string{"spec.backup.encryption.recipients"}},
 	{name: "a key of ssh", spec: backed("encryption: {recipients: ['ssh-ed25519 AAAA']}"), want: []string{"spec.backup.encryption.recipients", "public keys of age, as age-keygen prints them"}},
 	{name: "three fields", spec: backed("schedule: '* * *'"), want: []string{"spec.backup.schedule", "five fields"}},

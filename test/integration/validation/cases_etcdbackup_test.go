@@ -127,7 +127,6 @@ var etcdBackupRefusals = []refusal{
 	// How.
 	{name: "no recipients", spec: backupOf("encryption: {}"), want: []string{"spec.encryption.recipients", "Required"}},
 	{name: "nine recipients", spec: backupOf("encryption: {recipients: [" + repeat(key, 9) + "]}"), want: []string{"spec.encryption.recipients", "at most 8"}},
-	{name: "a recipient twice", spec: backupOf("encryption: {recipients: [" + repeat(key, 2) + "]}"), want: []string{"spec.encryption.recipients[1]", "Duplicate"}},
 	{name: "a recipient of a plugin", spec: backupOf("encryption: {recipients: [age1yubikey1" + strings.Repeat("q", 50) + "]}"), want: []string{"spec.encryption.recipients"}},
 	{name: "a recipient that is a file", spec: backupOf("encryption: {recipients: [/etc/passwd]}"), want: []string{"spec.encryption.recipients"}},
 	{name: "two recipients in one", spec: backupOf(`encryption: {recipients: ["` + key + `\n` + key + `"]}`), want: []string{"spec.encryption.recipients"}},

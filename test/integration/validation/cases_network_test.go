@@ -72,5 +72,5 @@ var networkRefusals = []refusal{
 
 // inClients is a case about the entries of spec.security.networkPolicy.clients.
 func inClients(name, entries string, want ...string) refusal {
-	return refusal{name: name, spec: fmt.Sprintf("security: {networkPolicy: {clients: [%s]}}", entries), want: append([]string{"spec.security.networkPolicy.clients"}, want...)}
+	return refusal{name: name, spec: fmt.Sprintf("security: {networkPolicy: {mode: Enabled, clients: [%s]}}", entries), want: append([]string{"spec.security.networkPolicy.clients"}, want...)}
 }

@@ -39,6 +39,7 @@ var clusterTables = map[string][]refusal{
 	"spellings": spellingRefusals, "storage": storageRefusals, "transitions": transitionRefusals, "metadata and services": metadataRefusals,
 	"scheduling": schedulingRefusals, "containers": containerRefusals, "volumes": volumeRefusals,
 	"security context": securityContextRefusals, "authentication": authRefusals, "network": networkRefusals, "certificates": certificateRefusals,
+	"omissions":  omissionRefusals(),
 	"migrations": migrationRefusals, "notifications": notificationRefusals, "maintenance": maintenanceRefusals, "backups": backupRefusals, "secondary": secondaryRefusals, "agents": agentRefusals(backed),
 }
 

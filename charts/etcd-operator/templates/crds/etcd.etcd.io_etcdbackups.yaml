@@ -326,15 +326,15 @@ spec:
                     - name
                     type: object
                   recipients:
-                    description: Recipients are age public keys, as age-keygen prints
-                      them. Any of the matching private keys can decrypt the backup.
+                    description: |-
+                      Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup. An
+                      empty list turns encryption off.
                     items:
                       maxLength: 64
                       type: string
                     maxItems: 8
-                    minItems: 1
                     type: array
-                    x-kubernetes-list-type: set
+                    x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'recipients are public keys of age, as age-keygen prints
                         them: age1 and 58 more letters and digits'
@@ -798,10 +798,12 @@ spec:
                           rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                       serverSideEncryption:
                         description: 'ServerSideEncryption requests encryption by
-                          the server: AES256 or aws:kms.'
+                          the server: AES256 or aws:kms. An empty string ends that
+                          request.'
                         enum:
                         - AES256
                         - aws:kms
+                        - ""
                         type: string
                     required:
                     - bucket
@@ -1179,15 +1181,15 @@ spec:
                     - name
                     type: object
                   recipients:
-                    description: Recipients are age public keys, as age-keygen prints
-                      them. Any of the matching private keys can decrypt the backup.
+                    description: |-
+                      Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup. An
+                      empty list turns encryption off.
                     items:
                       maxLength: 64
                       type: string
                     maxItems: 8
-                    minItems: 1
                     type: array
-                    x-kubernetes-list-type: set
+                    x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                     - message: 'recipients are public keys of age, as age-keygen prints
                         them: age1 and 58 more letters and digits'
@@ -1490,10 +1492,12 @@ spec:
                           rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                       serverSideEncryption:
                         description: 'ServerSideEncryption requests encryption by
-                          the server: AES256 or aws:kms.'
+                          the server: AES256 or aws:kms. An empty string ends that
+                          request.'
                         enum:
                         - AES256
                         - aws:kms
+                        - ""
                         type: string
                     required:
                     - bucket

@@ -358,8 +358,9 @@ spec:
                     - schedule
                     type: object
                   encryption:
-                    description: Encryption encrypts backups and the archive. It also
-                      applies to EtcdBackups without a store of their own.
+                    description: |-
+                      Encryption encrypts backups and the archive. It also applies to EtcdBackups without a store of their own. To turn it
+                      off, set recipients to an empty list.
                     properties:
                       identitySecret:
                         description: IdentitySecret contains a matching private key
@@ -378,16 +379,15 @@ spec:
                         - name
                         type: object
                       recipients:
-                        description: Recipients are age public keys, as age-keygen
-                          prints them. Any of the matching private keys can decrypt
-                          the backup.
+                        description: |-
+                          Recipients are age public keys, as age-keygen prints them. Any of the matching private keys can decrypt the backup. An
+                          empty list turns encryption off.
                         items:
                           maxLength: 64
                           type: string
                         maxItems: 8
-                        minItems: 1
                         type: array
-                        x-kubernetes-list-type: set
+                        x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                         - message: 'recipients are public keys of age, as age-keygen
                             prints them: age1 and 58 more letters and digits'
@@ -701,6 +701,7 @@ spec:
                                 enum:
                                 - AES256
                                 - aws:kms
+                                - ""
                                 type: string
                             required:
                             - bucket
@@ -988,10 +989,12 @@ spec:
                               rule: self.matches('^[a-z0-9][a-z0-9-]*$')
                           serverSideEncryption:
                             description: 'ServerSideEncryption requests encryption
-                              by the server: AES256 or aws:kms.'
+                              by the server: AES256 or aws:kms. An empty string ends
+                              that request.'
                             enum:
                             - AES256
                             - aws:kms
+                            - ""
                             type: string
                         required:
                         - bucket
@@ -1082,6 +1085,24 @@ spec:
                 x-kubernetes-validations:
                 - message: 'timeZone requires schedule: set schedule, or remove timeZone'
                   rule: '!has(self.timeZone)||has(self.schedule)'
+                - fieldPath: .encryption
+                  message: 'backups are encrypted: keep spec.backup.encryption, or
+                    add "encryption: {recipients: []}" to spec.backup to store them
+                    unencrypted'
+                  reason: FieldValueRequired
+                  rule: has(self.encryption)||!has(oldSelf.encryption)||size(oldSelf.encryption.recipients)==0
+                - fieldPath: .store.s3.serverSideEncryption
+                  messageExpression: '''the server encrypts backups: add "serverSideEncryption:
+                    %s" to spec.backup.store.s3 to keep that, or set it to "" to use
+                    the default of the bucket''.format([oldSelf.store.s3.serverSideEncryption])'
+                  reason: FieldValueRequired
+                  rule: '!self.?store.?s3.hasValue()||has(self.store.s3.serverSideEncryption)||!oldSelf.?store.?s3.?serverSideEncryption.hasValue()||size(oldSelf.store.s3.serverSideEncryption)==0'
+                - fieldPath: .secondary.store.s3.serverSideEncryption
+                  messageExpression: '''the server encrypts backups: add "serverSideEncryption:
+                    %s" to spec.backup.secondary.store.s3 to keep that, or set it
+                    to "" to use the default of the bucket''.format([oldSelf.secondary.store.s3.serverSideEncryption])'
+                  reason: FieldValueRequired
+                  rule: '!self.?secondary.?store.?s3.hasValue()||has(self.secondary.store.s3.serverSideEncryption)||!oldSelf.?secondary.?store.?s3.?serverSideEncryption.hasValue()||size(oldSelf.secondary.store.s3.serverSideEncryption)==0'
               bootstrap:
                 description: |-
                   Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
@@ -3702,7 +3723,8 @@ spec:
                       mode:
                         description: |-
                           Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
-                          Disabling it removes the users and roles that the operator created.
+                          Disabling it removes the users and roles that the operator created. Unset means Disabled, but it must be set together with
+                          users, roles or rootSecret, and cannot be removed while it is Enabled.
                         enum:
                         - Disabled
                         - Enabled
@@ -3791,7 +3813,7 @@ spec:
                       rootSecret:
                         description: |-
                           RootSecret contains the root password. Defaults to a generated Secret <cluster>-root. Changing the Secret
-                          changes the password in etcd.
+                          changes the password in etcd. The field cannot be removed while authentication stays enabled.
                         properties:
                           key:
                             description: Key of the password in the Secret. Defaults
@@ -3927,13 +3949,31 @@ spec:
                         ? self.roles.map(d,d.name):[]),u.roles)).map(u,u.name)])'
                       rule: '!has(self.users)||self.users.all(u,!has(u.roles)||sets.contains([''root'']+(has(self.roles)
                         ? self.roles.map(d,d.name):[]),u.roles))'
+                    - fieldPath: .mode
+                      message: 'authentication is enabled: add "mode: Enabled" to
+                        spec.security.auth to keep it, or "mode: Disabled" to turn
+                        it off'
+                      reason: FieldValueRequired
+                      rule: has(self.mode)||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
+                    - fieldPath: .mode
+                      message: 'users, roles and rootSecret have no effect without
+                        a mode: add "mode: Enabled" to spec.security.auth, or "mode:
+                        Disabled" to leave the cluster open'
+                      optionalOldSelf: true
+                      reason: FieldValueRequired
+                      rule: has(self.mode)||(!has(self.users)||size(self.users)==0||oldSelf.hasValue()&&has(oldSelf.value().users)&&oldSelf.value().users==self.users)&&(!has(self.roles)||size(self.roles)==0||oldSelf.hasValue()&&has(oldSelf.value().roles))&&(!has(self.rootSecret)||oldSelf.hasValue()&&has(oldSelf.value().rootSecret)&&oldSelf.value().rootSecret==self.rootSecret)
+                    - fieldPath: .rootSecret
+                      messageExpression: '''the root password is in Secret %s: add
+                        "rootSecret: {name: %s, key: %s}" to spec.security.auth to
+                        keep it, or name another Secret''.format([oldSelf.rootSecret.name,oldSelf.rootSecret.name,has(oldSelf.rootSecret.key)
+                        ? oldSelf.rootSecret.key:''password''])'
+                      reason: FieldValueRequired
+                      rule: has(self.rootSecret)||!has(oldSelf.rootSecret)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
                   networkPolicy:
                     default: {}
                     description: NetworkPolicy restricts connections to the members.
                     properties:
                       clients:
-                        default:
-                        - podSelector: {}
                         description: Clients may connect to port 2379. Defaults to
                           all pods in the cluster's namespace. An empty list allows
                           no clients.
@@ -4120,8 +4160,6 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       metrics:
-                        default:
-                        - podSelector: {}
                         description: |-
                           Metrics may connect to port 2381, which serves metrics and health checks but no data. Defaults to all pods in the cluster's
                           namespace. An empty list allows only the kubelet. Entries have the fields of clients.
@@ -4300,12 +4338,39 @@ spec:
                       mode:
                         description: |-
                           Mode is Disabled or Enabled. Enabled creates a NetworkPolicy that allows only the members, the operator, its agents and the
-                          peers listed below.
+                          peers listed below. Unset means Disabled, but it must be set together with clients or metrics, and cannot be removed while
+                          it is Enabled.
                         enum:
                         - Disabled
                         - Enabled
                         type: string
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .mode
+                      message: 'the NetworkPolicy is enabled: add "mode: Enabled"
+                        to spec.security.networkPolicy to keep it, or "mode: Disabled"
+                        to remove it'
+                      reason: FieldValueRequired
+                      rule: has(self.mode)||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
+                    - fieldPath: .mode
+                      message: 'clients and metrics have no effect without a mode:
+                        add "mode: Enabled" to spec.security.networkPolicy, or "mode:
+                        Disabled" to allow all sources'
+                      optionalOldSelf: true
+                      reason: FieldValueRequired
+                      rule: has(self.mode)||(!has(self.clients)||oldSelf.hasValue()&&has(oldSelf.value().clients)&&oldSelf.value().clients==self.clients)&&(!has(self.metrics)||oldSelf.hasValue()&&has(oldSelf.value().metrics)&&oldSelf.value().metrics==self.metrics)
+                    - fieldPath: .clients
+                      message: 'the policy has a list of clients: keep it, or add
+                        "clients: [{podSelector: {}}]" to spec.security.networkPolicy
+                        to allow all pods in the namespace'
+                      reason: FieldValueRequired
+                      rule: has(self.clients)||!has(oldSelf.clients)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'||size(oldSelf.clients)==1&&has(oldSelf.clients[0].podSelector)&&!has(oldSelf.clients[0].namespaceSelector)&&!has(oldSelf.clients[0].podSelector.matchLabels)&&!has(oldSelf.clients[0].podSelector.matchExpressions)
+                    - fieldPath: .metrics
+                      message: 'the policy has a list of metrics: keep it, or add
+                        "metrics: [{podSelector: {}}]" to spec.security.networkPolicy
+                        to allow all pods in the namespace'
+                      reason: FieldValueRequired
+                      rule: has(self.metrics)||!has(oldSelf.metrics)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'||size(oldSelf.metrics)==1&&has(oldSelf.metrics[0].podSelector)&&!has(oldSelf.metrics[0].namespaceSelector)&&!has(oldSelf.metrics[0].podSelector.matchLabels)&&!has(oldSelf.metrics[0].podSelector.matchExpressions)
                   secretTemplate:
                     description: SecretTemplate adds labels and annotations to generated
                       Secrets, for tools such as Reflector or Reloader.

@@ -39,7 +39,8 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 		return &reconcile.Result{}, err
 	}
 	spec := cluster.Spec.Backup
-	if spec == nil || spec.Encryption == nil || spec.Encryption.IdentitySecret == nil || !cluster.DeletionTimestamp.IsZero() {
+	encrypts := spec != nil && spec.Encryption != nil && len(spec.Encryption.Recipients) > 0
+	if !encrypts || spec.Encryption.IdentitySecret == nil || !cluster.DeletionTimestamp.IsZero() {
 		return reconcile.WithoutCondition(cluster, fieldManager, v1alpha1.ConditionDecryptable), nil
 	}
 	problem, err := r.problem(ctx, cluster, spec.Encryption)
