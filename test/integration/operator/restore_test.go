@@ -152,6 +152,37 @@ func TestRestore_ContinuesAfterNodeLoss(t *testing.T) {
 	s.holds("key", "saved")
 }
 
+// A member is partitioned when a restore begins. The rollback bumps the revision of the other two, and the operator replaces it.
+func TestRollback_BumpsRevisionAfterMemberWasDown(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	store := s.store()
+	s.operate()
+	s.running(3)
+	s.sealed()
+	s.backup("seed", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store, spec.Verification = &store, v1alpha1.VerifyNever })
+	s.becomes("seed", "Completed", "Complete", metav1.ConditionTrue)
+	s.put("key", "kept")
+	if err := env.DisconnectPod(s.namespace, "demo-2-0"); err != nil {
+		t.Fatal(err)
+	}
+	s.restore("undo", "seed", func(spec *v1alpha1.EtcdRestoreSpec) {
+		spec.Completion, spec.SafetyBackup = v1alpha1.CompleteManually, v1alpha1.SafetySkip
+	})
+	restored := s.restoreIs("undo", "Restored", "backed up at")
+	if !slices.Equal(restored.Status.UnfrozenMembers, []string{"demo-2"}) {
+		t.Fatalf("%+v", restored.Status)
+	}
+	s.changeRestore("undo", v1alpha1.CompleteByRollBack)
+	s.restoreIs("undo", "RolledBack", "continued without demo-2")
+	s.complete()
+	if members := s.members(); len(members) != 3 || slices.Contains(members, "demo-2") {
+		t.Errorf("the members are %v", members)
+	}
+	s.holds("key", "kept")
+	s.forgets("key", restored.Status.Revision+1)
+}
+
 // kubectl replace takes away what the operator has noted on an object. Who confirms a restore in that way keeps what clients have written since.
 func TestARestoreThatIsReplaced(t *testing.T) {
 	t.Parallel()

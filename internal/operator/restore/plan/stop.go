@@ -56,7 +56,7 @@ func (o Observation) stopCluster(d *Decision) {
 	case o.preflightBlocks(d):
 		return
 	}
-	d.Actions = append(d.Actions, StopCluster{Freeze: o.Survivor == nil}) // The status may not show yet that a quorum is back.
+	d.Actions = append(d.Actions, StopCluster{Freeze: o.Survivor == nil && !o.ByItself}) // Those two start only without a quorum.
 	d.Report.StoppedAt = reporting.TimeTo(o.Now)
 	o.recordCluster(&d.Report)
 	o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, o.awaitedStop())
