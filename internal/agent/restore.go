@@ -100,9 +100,8 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	if t.Restore != nil {
 		target.Declared = t.Restore.Declared
 	}
-	earlier, frozen, baseName, authDisabled := int64(0), false, "", false
+	earlier, frozen, baseName, authDisabled, dataTime := int64(0), false, "", false, time.Time{}
 	target.AuthDisabled = func() { authDisabled = true }
-	var dataTime time.Time
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if dataTime = from.time(); from.since != nil {

@@ -58,7 +58,7 @@ func clustersNamedAs(ctx context.Context, s objectstore.Store, c task.Cluster) (
 	return lineage.Clusters(found), err
 }
 
-// adviseRestore says how to restore the current data of a cluster into another one. hasLatest is false if latest selects other data.
+// adviseRestore returns the steps that restore the current data of a cluster into another one. hasLatest is false if latest selects other data.
 func adviseRestore(from *lineage.Cluster, into task.Cluster, hasLatest bool) string {
 	adopt := kubectl.Cluster(into.Namespace, from.Name).AdoptBackup(from.Backup.Path)
 	if into.Namespace != from.Namespace {
