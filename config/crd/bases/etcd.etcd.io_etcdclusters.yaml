@@ -4348,9 +4348,9 @@ spec:
                       reason: FieldValueRequired
                       rule: has(self.mode)||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
                     - fieldPath: .mode
-                      message: 'clients and metrics have no effect without a mode:
-                        add "mode: Enabled" to spec.security.networkPolicy, or "mode:
-                        Disabled" to allow all sources'
+                      message: 'spec.security.networkPolicy.clients and spec.security.networkPolicy.metrics
+                        need a mode: add "mode: Enabled" to spec.security.networkPolicy,
+                        or "mode: Disabled" to allow all sources'
                       optionalOldSelf: true
                       reason: FieldValueRequired
                       rule: has(self.mode)||(!has(self.clients)||oldSelf.hasValue()&&has(oldSelf.value().clients)&&oldSelf.value().clients==self.clients)&&(!has(self.metrics)||oldSelf.hasValue()&&has(oldSelf.value().metrics)&&oldSelf.value().metrics==self.metrics)
