@@ -20,6 +20,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
@@ -583,4 +584,45 @@ func TestAuth_RestoreKeepsClientsWorkingAndRemovedUsersOut(t *testing.T) {
 	s.change(size(3))
 	s.tidy(longPatience)
 	s.secures("members have joined at the raised index")
+}
+
+func TestAuth_CloneOfProtectedDataWaitsForTheMode(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.operate()
+	store := s.store()
+	s.running(1, authOn)
+	s.secures("authentication is enabled")
+	s.put("key", "private")
+	s.backup("seed", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store = &store })
+	s.becomes("seed", "Completed", "Complete", metav1.ConditionTrue)
+
+	clone := s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "seed"}}
+	})
+	clone.Name = "clone"
+	s.create(clone)
+	s.restoreIs("clone-bootstrap", "Filling", "auth: {mode: Enabled")
+	s.eventually("the clone names the line to add", patience, func() error {
+		s.get("clone", clone)
+		degraded := meta.FindStatusCondition(clone.Status.Conditions, v1alpha1.ConditionDegraded)
+		if degraded == nil || !strings.Contains(degraded.Message, "auth: {mode: Disabled}") {
+			return fmt.Errorf("got %+v", degraded)
+		}
+		return nil
+	})
+	before := clone.DeepCopy()
+	authOn(&clone.Spec)
+	if err := env.Client.Patch(t.Context(), clone, client.MergeFrom(before)); err != nil {
+		t.Fatal(err)
+	}
+	s.restoreIs("clone-bootstrap", "Completed")
+	s.get("clone", clone)
+	if _, err := s.connect(clone.Status.Endpoints[1]).Get(t.Context(), "key"); err != nil {
+		t.Errorf("a read as root: %v", err)
+	}
+	if auth := clone.Status.Auth; auth == nil || auth.Mode != v1alpha1.AuthEnabled {
+		t.Errorf("the clone has %+v", auth)
+	}
 }
