@@ -83,9 +83,10 @@ func (m protectedMember) login(t *testing.T) string {
 	}
 }
 
-func (m protectedMember) read(t *testing.T, token string) error {
+// write uses a token for a put. Unlike a read, that also accepts a token with a higher auth revision than etcd has.
+func (m protectedMember) write(t *testing.T, token string) error {
 	t.Helper()
-	_, err := m.Get(metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, token), "key")
+	_, err := m.Put(metadata.AppendToOutgoingContext(t.Context(), rpctypes.TokenFieldNameGRPC, token), "key", "value")
 	return err
 }
 
@@ -136,7 +137,7 @@ func TestRestore_RevokedJWTsStayRevoked(t *testing.T) {
 				id   string
 			}{{task.Fill, "r"}, {task.RollBack, "r"}, {task.Revive, "r2"}} {
 				token := m.login(t)
-				if err := m.read(t, token); err != nil {
+				if err := m.write(t, token); err != nil {
 					t.Fatalf("a new token before %s: %v", step.kind, err)
 				}
 				if earlier = append(earlier, token); step.kind != task.Revive { // A survivor may have missed the change.
@@ -150,11 +151,11 @@ func TestRestore_RevokedJWTsStayRevoked(t *testing.T) {
 					t.Fatal(err)
 				}
 				m.Start(t)
-				if err := m.read(t, m.login(t)); err != nil {
+				if err := m.write(t, m.login(t)); err != nil {
 					t.Errorf("a new token after %s: %v", step.kind, err)
 				}
 				for n, token := range earlier {
-					if err := m.read(t, token); !errors.Is(err, rpctypes.ErrAuthOldRevision) {
+					if err := m.write(t, token); !errors.Is(err, rpctypes.ErrAuthOldRevision) {
 						t.Errorf("token %d after %s: got %v, want a rejection", n, step.kind, err)
 					}
 				}
