@@ -495,6 +495,7 @@ func TestAuth_TokensSurviveRestartsUntilKeyRotation(t *testing.T) {
 		t.Fatalf("before the password change: %v", err)
 	}
 	s.setPassword("admin-password", "another one")
+	s.takes("admin", "another one", true)
 	s.rolled(before)
 	s.secures("the key is rotated after the password change")
 	if err := s.listUsersWithToken(token); !errors.Is(err, rpctypes.ErrInvalidAuthToken) {
