@@ -25,3 +25,15 @@ func TestKeyRestoreAgent_RequestsMemoryForTheKeysOfAPrefix(t *testing.T) {
 		}
 	}
 }
+
+func TestKeyRestoreAgent_EncryptsTheValuesOfAnEncryptedBackup(t *testing.T) {
+	cluster := Live(&v1alpha1.EtcdCluster{})
+	cluster.Spec.Storage.Size = new(resource.MustParse("20Gi"))
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{Encryption: &v1alpha1.BackupEncryption{Recipients: []string{}}}
+	backup := OwnArchive(cluster, jobs.Agents{})
+	backup.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}}
+	restore := &v1alpha1.EtcdRestore{Spec: v1alpha1.EtcdRestoreSpec{Keys: &v1alpha1.KeyRestoreSpec{Names: []string{"a"}}}}
+	if got := backup.KeyRestoreAgent(restore, cluster).Task.Recipients; len(got) != 1 {
+		t.Errorf("the undo record has the recipients %q", got)
+	}
+}

@@ -3,6 +3,7 @@ package resources_test
 import (
 	"fmt"
 	"net/netip"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -263,5 +264,17 @@ func TestSurplus(t *testing.T) {
 		if got := strings.Join(surplus, ", "); got != test.want {
 			t.Errorf("%d voters, %s: %q, want %q", test.voters, test.mode, got, test.want)
 		}
+	}
+}
+
+func TestNetworkPolicy_UnsetListsAllowTheNamespace(t *testing.T) {
+	unset, written := resourcetest.Plain(), resourcetest.Plain()
+	namespace := []v1alpha1.NetworkPeer{{PodSelector: &v1alpha1.LabelSelector{}}}
+	unset.Spec.Security.NetworkPolicy = v1alpha1.NetworkPolicySpec{Mode: v1alpha1.NetworkPolicyEnabled}
+	written.Spec.Security.NetworkPolicy = v1alpha1.NetworkPolicySpec{
+		Mode: v1alpha1.NetworkPolicyEnabled, Clients: namespace, Metrics: namespace,
+	}
+	if !reflect.DeepEqual(unset.Objects(), written.Objects()) {
+		t.Error("unset lists give another NetworkPolicy than lists with all pods in the namespace")
 	}
 }

@@ -62,12 +62,17 @@ func TestDecryptable_NamesEachMistakeUntilItIsCorrected(t *testing.T) {
 		}
 		expect(want)
 	}
-	cluster = s.Cluster()
-	cluster.Spec.Backup.Encryption.IdentitySecret = nil
-	if err := s.Update(t.Context(), cluster); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := s.Reconcile(); err != nil || s.Condition(v1alpha1.ConditionDecryptable) != "" {
-		t.Errorf("without identitySecret, got %q: %v", s.Condition(v1alpha1.ConditionDecryptable), err)
+	both := cluster.Spec.Backup.Encryption
+	for unset, encryption := range map[string]*v1alpha1.BackupEncryption{
+		"identitySecret": {Recipients: both.Recipients}, "recipients": {IdentitySecret: both.IdentitySecret},
+	} {
+		cluster = s.Cluster()
+		cluster.Spec.Backup.Encryption = encryption
+		if err := s.Update(t.Context(), cluster); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := s.Reconcile(); err != nil || s.Condition(v1alpha1.ConditionDecryptable) != "" {
+			t.Errorf("without %s, got %q: %v", unset, s.Condition(v1alpha1.ConditionDecryptable), err)
+		}
 	}
 }
