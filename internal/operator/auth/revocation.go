@@ -56,7 +56,7 @@ func fingerprint(key []byte, user, password string) string {
 }
 
 // checkKeyHistory returns the state of the tokens with what the passwords require. Only a password that etcd has
-// accepted counts, so that nobody can log in with the earlier one under the new key.
+// accepted counts, so that no client can log in with the earlier one under the new key.
 func (a *State) checkKeyHistory(settled bool) state.Tokens {
 	tokens, key := a.Tokens, a.keys.Needed[a.keys.current]
 	if !a.Wanted || a.keys.current == "" || tokens.SecretDue != "" || !tokens.Problem.IsZero() {
