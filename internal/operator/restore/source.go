@@ -79,12 +79,26 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 		refuse("was taken from etcd %s, whose data etcd %s cannot open: the cluster must run the same or a later minor version", backup.Status.Version, built.Version())
 	case built.Spec.Latest && archiveHasMoved(built.Backup):
 		refuse("is not in the store that the cluster's continuous archive now uses: choose a backup from that store, or set pointInTime")
+	case losesEncryption(built, observed):
+		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is encrypted, but the backups of EtcdCluster %s would not be. "+
+			"To continue, set its spec.backup.encryption, or add encryption: {recipients: []} to store them unencrypted", name, built.Cluster.Name)}
 	default:
 		observed.MovedStoreAdvice = built.Backup.MovedStoreAdvice()
 		if observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities()); !observed.Backup.IsZero() {
 			observed.Backup.Message += observed.MovedStoreAdvice
 		}
 	}
+}
+
+// losesEncryption reports whether a restore that has not started would give encrypted data to a new or another cluster, which would back it up
+// unencrypted because its spec omits the setting.
+func losesEncryption(built *Target, observed *Observed) bool {
+	c, backup := built.Cluster, built.Backup
+	pending := cmp.Or(observed.Recorded.Phase, v1alpha1.RestorePhasePending) == v1alpha1.RestorePhasePending
+	if !pending || backup.Status.Encryption == nil || c.EtcdCluster == nil || c.Spec.Backup == nil || c.Spec.Backup.Encryption != nil {
+		return false
+	}
+	return observed.Cluster.AwaitsFirstData || backup.Spec.ClusterRef.Name != c.Name
 }
 
 // ownArchive locates the archive of the restored cluster itself. If an EtcdBackup is next to it, the agent refuses an archive that ends before that backup.

@@ -3,6 +3,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -21,7 +22,7 @@ import (
 
 // readWithoutCertificate reads a key as a client that has only the CA.
 func (s *scene) readWithoutCertificate(endpoint string, as login) error {
-	secret, err := s.secret("demo-client-tls")
+	secret, err := s.secret(cmp.Or(s.certificate, "demo-client-tls"))
 	if err != nil {
 		return err
 	}

@@ -14,9 +14,15 @@ import (
 // upgradeRelease installs or upgrades a release of the cluster chart for the existing cluster.
 func (s *scene) upgradeRelease(values string) {
 	s.Helper()
+	s.upgradeReleaseWith("existingCluster=demo,auth.rbac.create=false," + values)
+}
+
+// upgradeReleaseWith sets no other values than the given ones.
+func (s *scene) upgradeReleaseWith(values string) {
+	s.Helper()
 	helm := exec.CommandContext(s.Context(), filepath.Join(root, "build", "bin", "helm"),
 		"upgrade", "shop", filepath.Join(root, "charts", "etcd-cluster"), "--install", "--take-ownership", "--force-conflicts",
-		"--kubeconfig", env.Kubeconfig, "--namespace", s.namespace, "--set", "existingCluster=demo,auth.rbac.create=false,"+values)
+		"--kubeconfig", env.Kubeconfig, "--namespace", s.namespace, "--set", values)
 	if output, err := helm.CombinedOutput(); err != nil {
 		s.Fatalf("helm upgrade with %s: %v: %s", values, err, output)
 	}
