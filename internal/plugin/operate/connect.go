@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
@@ -92,9 +91,6 @@ func (to *connection) complete(ctx context.Context, k *cli.Client, c naming.Clus
 		return fmt.Errorf("--secret-name is %q: use lowercase letters, digits, - and . only", to.Copy)
 	}
 	to.Cluster, to.Namespace, to.Isolated = c.Name, c.Namespace, c.Spec.Security.NetworkPolicy.Mode == v1alpha1.NetworkPolicyEnabled
-	if to.Isolated && lifecycle.Of(c.EtcdCluster).Migrating() {
-		return fmt.Errorf("EtcdCluster %s/%s is being migrated, and a NetworkPolicy would block its source: repeat this afterwards", c.Namespace, c.Name)
-	}
 	if c.Spec.Security.TLS.Client.Mode == v1alpha1.ClientTLSDisabled {
 		return nil
 	}
