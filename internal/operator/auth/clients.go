@@ -16,7 +16,7 @@ import (
 )
 
 // BlocksClients reports whether the client Services must not select the members. Blocking only starts while no client is
-// being served, and lasts until etcd enforces authentication. A migration by joining serves its source's clients throughout.
+// being served, and lasts until etcd enforces authentication with the current passwords. A migration by joining serves its source's clients throughout.
 func BlocksClients(c resources.Cluster, held inventory.Objects, enforced bool) bool {
 	life, recorded := c.Lifecycle(), c.Status.Auth
 	switch restored := life.RestoredClusterID(); {

@@ -230,9 +230,12 @@ func (s *protectedScene) restoreInPlace() []string {
 func (s *protectedScene) rollBack() []string {
 	s.startWithFormerPassword()
 	s.restoreFormer()
-	s.usePassword(rootLogin.password)
+	s.setPassword("root-password", rootLogin.password)
+	s.takes("root", rootLogin.password, true) // The cluster does not settle before the restore ends, because its signing key has changed.
+	s.login = rootLogin
 	s.changeRestore("back", v1alpha1.CompleteByRollBack)
 	s.restoreIs("back", "RolledBack")
+	s.secures("the members have the new signing key")
 	return nil
 }
 

@@ -65,6 +65,16 @@ func Decide(v *state.View) *Plan {
 	return a
 }
 
+// MayAcceptOldPasswords reports whether the operator has yet to verify or set a password, as in restored data.
+func MayAcceptOldPasswords(auth state.Auth, recorded *v1alpha1.AuthStatus) bool {
+	if !auth.Store.Read {
+		return false
+	}
+	a := &Plan{Report: recorded}
+	a.reconcile(auth)
+	return a.untried || slices.ContainsFunc(a.steps, func(step state.AuthStep) bool { return step.Change == state.SetPassword })
+}
+
 // openWarning starts the message of AuthReady while a cluster serves without authentication.
 const openWarning = "The cluster is still open to all clients, because authentication is not enforced yet"
 

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
+	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/certificates"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
@@ -187,7 +188,8 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	next.SkipsInitialCheck = skipsInitialCheck(next, class, recorded.History())
 	mesh := meshMode(c, held.Objects, observed.Migration.StatefulSet)
 	next.InMesh = mesh == v1alpha1.MeshInherited
-	next.BlocksClients = auth.BlocksClients(c, held.Objects, observed.Auth.Enforced || refused(observed.Etcd))
+	enforced := observed.Auth.Enforced && !authplan.MayAcceptOldPasswords(observed.Auth, recorded.Auth)
+	next.BlocksClients = auth.BlocksClients(c, held.Objects, enforced || refused(observed.Etcd))
 	observed.Auth.BlocksClients, observed.Auth.OutdatedService = next.BlocksClients, auth.OutdatedService(next, held.Objects)
 	observed.Desired, observed.Cluster.Spec = next, spec(cluster, next, memberNames(recorded, observed.Etcd))
 	observed.Cluster.Spec.Maintenance = maintenance(cluster, next, now)
