@@ -52,8 +52,8 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- $spec := index . 1 }}
 {{- $prefix := include "etcd-cluster.prefix" $root }}
 {{- $tls := $values.auth.client.secureTransport }}
-{{- /* The chart's own default is a string, because Bitnami's default is false. */}}
-{{- $certificates := has true (list $values.auth.client.enableAuthentication ($values.client).enableAuthentication) }}
+{{- /* The chart's own default is a string, because Bitnami's default is false. After the takeover, --reuse-values can bring a default back as a boolean. */}}
+{{- $certificates := and (has true (list $values.auth.client.enableAuthentication ($values.client).enableAuthentication)) (not (include "etcd-cluster.hasTakenOver" $root)) }}
 {{- /* Each entry has a value, whether it is set, the field and setting that it needs, and the field's default. */}}
 {{- $needs := list
   (list "auth.rbac.create" (and (include "etcd-cluster.auth" $root) (ne (toString $values.auth.rbac.enabled) "false")) "security.auth.mode" "Enabled" "Disabled")
@@ -69,7 +69,7 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- range $needs }}
 {{- $field := index . 2 }}
 {{- $current := include "etcd-cluster.valueAt" (list $spec $field) | trimAll `"` | default (last .) }}
-{{- if and (index . 1) (index . 3) (ne $current (index . 3)) (not (include "etcd-cluster.valueAt" (list $values.spec $field))) }}
+{{- if and (index . 1) (index . 3) (ne $current (index . 3 | toJson | trimAll `"`)) (not (include "etcd-cluster.valueAt" (list $values.spec $field))) }}
 {{- $_ := set $edit (print "spec." $field) (index . 3) }}
 {{- $keep := ternary "remove the variable" (printf "set %sspec.%s to %s" $prefix $field $current) (eq (first .) "extraEnvVars") }}
 {{- $problems = append $problems (printf "%s%s needs spec.%s to be %s, but it is %s. To keep the cluster as it is, %s" $prefix (first .) $field (index . 3) $current $keep) }}
@@ -85,7 +85,9 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- fail (printf "%[1]sservice.loadBalancerSourceRanges has no effect, and %[1]sspec.services.client.loadBalancerSourceRanges has other ranges: set the first to [], and list the ranges in the second" $prefix) }}
 {{- end }}
 {{- if $values.existingCluster }}
+{{- if ne (dig "services" "client" "name" (print $values.existingCluster "-client") $spec) (include "etcd-cluster.fullname" $root) }}
 {{- include "etcd-cluster.checkMigratedService" $root }}
+{{- end }}
 {{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $values.existingCluster }}
 {{- if $live }}
 {{- include "etcd-cluster.checkTakeoverPassword" (list $root $live) }}
@@ -127,6 +129,14 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- end }}
 {{- end }}
 
+{{/* Not empty if an earlier revision of this release has taken the existingCluster over. */}}
+{{- define "etcd-cluster.hasTakenOver" -}}
+{{- if and .Values.existingCluster (not .Release.IsInstall) }}
+{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace .Values.existingCluster }}
+{{- if or (dig "metadata" "annotations" "etcd-cluster/applied-values" "" $live) (lookup "v1" "ConfigMap" .Release.Namespace (print .Values.existingCluster "-chart-values")) }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{/* Fails if a takeover would replace the root password, which may have been changed since the migration. The arguments are the root context and the cluster. */}}
 {{- define "etcd-cluster.checkTakeoverPassword" -}}
 {{- $root := first . }}
@@ -135,7 +145,7 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- $rbac := $root.Values.auth.rbac }}
 {{- if and (include "etcd-cluster.auth" $root) (or $rbac.existingSecret $rbac.rootPassword) (not (($root.Values.spec.security).auth).rootSecret)
   (eq (dig "spec" "security" "auth" "mode" "" $live) "Enabled")
-  (or $root.Release.IsInstall (not (or (dig "annotations" "etcd-cluster/applied-values" "" $live.metadata) (lookup "v1" "ConfigMap" $namespace (print $live.metadata.name "-chart-values"))))) }}
+  (not (include "etcd-cluster.hasTakenOver" $root)) }}
 {{- $secret := merge (dig "spec" "security" "auth" "rootSecret" dict $live) (dict "name" (print $live.metadata.name "-root") "key" "password") }}
 {{- $current := dig "data" $secret.key "" (lookup "v1" "Secret" $namespace $secret.name) }}
 {{- $wanted := include "etcd-cluster.string" $rbac.rootPassword | b64enc }}

@@ -38,14 +38,20 @@ this chart ignores, expects that Secret even if it sets no password.
 {{- else if not .Values.existingCluster }}
 {{- $secret := lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) }}
 {{- $generated := lookup "v1" "Secret" .Release.Namespace (printf "%s-root" (include "etcd-cluster.name" .)) }}
-{{- if or (dig "metadata" "annotations" "etcd-cluster/generated" "" $secret) (and (include "etcd-cluster.ignoredValues" .) (not $generated)) }}true{{ end }}
+{{- /* Removing auth.rbac.rootPassword keeps the password that it has set. */}}
+{{- $inUse := and (eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $secret) .Release.Name)
+  (eq (dig "metadata" "labels" "app.kubernetes.io/name" "" $secret) "etcd")
+  (eq (dig "spec" "security" "auth" "rootSecret" "name" "" (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .))) (include "etcd-cluster.fullname" .)) }}
+{{- if or $inUse (dig "metadata" "annotations" "etcd-cluster/generated" "" $secret) (and (include "etcd-cluster.ignoredValues" .) (not $generated)) }}true{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
 
 {{/* Not empty if the operator generates the password in the chart's Secret. Without lookup, the chart would generate another one at each sync. */}}
 {{- define "etcd-cluster.operatorFillsSecret" -}}
-{{- if and (include "etcd-cluster.hasSecret" .) (not .Values.auth.rbac.rootPassword)
+{{- $auth := (.Values.spec.security).auth | default dict }}
+{{- if and (include "etcd-cluster.hasSecret" .) (not .Values.auth.rbac.rootPassword) (ne (toString $auth.mode) "Disabled")
+  (eq (($auth.rootSecret).name | default (include "etcd-cluster.fullname" .)) (include "etcd-cluster.fullname" .))
   (not (lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .))) (not (include "etcd-cluster.hasLookup" .)) }}true{{ end }}
 {{- end }}
 

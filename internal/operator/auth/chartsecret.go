@@ -16,10 +16,10 @@ import (
 // the operator generate the password, in the Secret and key that parents of Bitnami's chart read.
 const (
 	// chartSecretAnnotation on an EtcdCluster names that Secret.
-	chartSecretAnnotation = "etcd-cluster/generated-secret"
+	chartSecretAnnotation = "etcd-cluster/generated-secret" //nolint:gosec // It is a name.
 	// chartGeneratedAnnotation marks the Secret itself.
 	chartGeneratedAnnotation = "etcd-cluster/generated"
-	chartPasswordKey         = "etcd-root-password"
+	chartPasswordKey         = "etcd-root-password" //nolint:gosec // It is a name.
 )
 
 // HasChartSecret reports whether the cluster chart leaves the password in spec.security.auth.rootSecret to the operator.

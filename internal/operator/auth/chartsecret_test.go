@@ -36,7 +36,7 @@ func chartSecret(password, manager string) *corev1.Secret {
 		secret.Data = map[string][]byte{chartKey: []byte(password)}
 		secret.ManagedFields = []metav1.ManagedFieldsEntry{{
 			Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "v1", FieldsType: "FieldsV1",
-			FieldsV1: &metav1.FieldsV1{Raw: []byte(`{"f:data":{"f:` + chartKey + `":{}}}`)},
+			FieldsV1: metav1.NewFieldsV1(`{"f:data":{"f:` + chartKey + `":{}}}`),
 		}}
 	}
 	return secret

@@ -82,8 +82,8 @@ func TestClusterChart_TakeoverKeepsProtection(t *testing.T) {
 		if output, err := r.try(values, editFlag(t, rejection)); err != nil {
 			t.Fatal(err, output)
 		}
-		r.requireField("etcdcluster/demo", "{.spec.security.auth.mode} {..rootSecret.name} {..tls.client.mode} {..clientCertificates} "+
-			"{..networkPolicy.mode} {..networkPolicy.clients} {..encryption.recipients[0]}", "Enabled login Required Required Enabled [] "+recipient)
+		r.requireField("etcdcluster/demo", "{.spec.security.auth.mode} {..rootSecret.name} {..tls.client.mode}/{..clientCertificates} "+
+			"{..networkPolicy.mode} {..networkPolicy.clients} {..encryption.recipients[0]}", "Enabled login Required/Required Enabled [] "+recipient)
 	}
 	if output, err := r.try("auth.rbac.rootPassword=later"); err != nil {
 		t.Errorf("the password cannot be changed after the takeover: %s", output)
@@ -100,6 +100,42 @@ func TestClusterChart_TakeoverAcceptsTheSourcesValues(t *testing.T) {
 	if output, err := newTakeover(t, "").try("auth.rbac.enabled=false"); err != nil {
 		t.Error(err, output)
 	}
+}
+
+func TestClusterChart_KeepsAPasswordThatIsRemovedFromTheValues(t *testing.T) {
+	r := newRelease(t, "fullnameOverride=demo")
+	r.specWith("auth.rbac.rootPassword=first")
+	for range 2 {
+		r.specWith()
+		r.requireField("secret/demo", "{.data.etcd-root-password}", base64.StdEncoding.EncodeToString([]byte("first")))
+	}
+}
+
+func TestClusterChart_AcceptsOrdinaryRestrictions(t *testing.T) {
+	const balancer = "auth.rbac.create=false,service.type=LoadBalancer,spec.services.client.loadBalancerSourceRanges="
+	r := newTakeover(t, "services: {client: {name: store, type: LoadBalancer}}")
+	apply(t, `{apiVersion: v1, kind: Service, metadata: {name: store, namespace: `+r.namespace+`, labels: {etcd.etcd.io/cluster: demo}},
+		spec: {type: LoadBalancer, ports: [{port: 2379}]}}`)
+	r.specWith(balancer + "{192.0.2.0/28}") // The operator manages that Service.
+
+	const tls = "auth.rbac.create=false,auth.client.secureTransport=true"
+	r = newTakeover(t, "security: {tls: {client: {clientCertificates: Disabled}}}")
+	r.specWith(tls)
+	r.specWith(tls, "auth.client.enableAuthentication=true") // As --reuse-values does with the default of an earlier chart.
+
+	if output, err := helmTemplateOf(t, `extraEnvVars: [{name: ETCD_CIPHER_SUITES, value: "TLS_AES_128_GCM_SHA256\n"}]`); err != nil {
+		t.Error(err, output)
+	}
+
+	output, err := helmTemplateOf(t, "image: {tag: ignored}\nspec: {security: {auth: {mode: Disabled}}}")
+	if err != nil || !strings.Contains(output, "etcd-root-password: ") {
+		t.Errorf("want a Secret for the parent's pods, because the operator writes none: %v: %s", err, output)
+	}
+}
+
+func helmTemplateOf(t *testing.T, values string) (string, error) {
+	t.Helper()
+	return ask(t, values, "helm", "template", "shop", clusterChart, "--set=requireOperator=false", "--values=-")
 }
 
 func TestClusterChart_DisablesAuthenticationExplicitly(t *testing.T) {
@@ -158,7 +194,7 @@ func TestClusterChart_IgnoresNoRestrictionWithoutLookup(t *testing.T) {
 		"service: {type: LoadBalancer, loadBalancerSourceRanges: [192.0.2.0/28]}\n" +
 			"spec: {services: {client: {loadBalancerSourceRanges: [192.0.2.0/24]}}}": "has other ranges",
 	} {
-		output, err := ask(t, values, "helm", "template", "shop", clusterChart, "--set=requireOperator=false", "--values=-")
+		output, err := helmTemplateOf(t, values)
 		if (err == nil) != (rejects == "") || !strings.Contains(output, rejects) {
 			t.Errorf("%s: want the rejection %q, got %v: %s", values, rejects, err, output)
 		}

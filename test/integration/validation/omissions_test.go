@@ -76,7 +76,10 @@ var deployers = map[string]func(t *testing.T, before, next *unstructured.Unstruc
 	"client-side apply or Helm 3": func(t *testing.T, before, next *unstructured.Unstructured) error {
 		var documents [3][]byte
 		for i, document := range []*unstructured.Unstructured{before, next, liveCluster(t, next)} {
-			documents[i], _ = json.Marshal(document)
+			var err error
+			if documents[i], err = json.Marshal(document); err != nil {
+				t.Fatal(err)
+			}
 		}
 		patch, err := jsonmergepatch.CreateThreeWayJSONMergePatch(documents[0], documents[1], documents[2])
 		if err != nil {

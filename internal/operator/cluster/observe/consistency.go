@@ -136,7 +136,8 @@ func (r *Reader) compareCompacted(ctx context.Context, endpoints []etcd.Endpoint
 // something says that the data differs. A member that has just hashed its data may have answered nobody meanwhile, and counts all the same.
 func (c comparison) answers(due plan.DueComparison, cluster string, now time.Time) bool {
 	lacks := func(member string) bool { return !slices.Contains(c.members, member) }
-	if c.cluster != cluster || c.result.At.Before(due.RestartedAt) || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
+	outdated := c.cluster != cluster || c.result.At.Before(due.RestartedAt)
+	if outdated || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
 		return false
 	}
 	return c.cause == due.Cause || len(state.SameData(c.result.Hashes)) > 1

@@ -35,7 +35,7 @@ func (o Observation) fill(d *Decision) {
 		d.RequeueAfter = immediately
 		return
 	}
-	if o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) || o.hadNoData() && o.awaitsAuthMode(d, Fill) {
+	if o.preparesFill(d) {
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)
@@ -68,6 +68,11 @@ func (o Observation) fill(d *Decision) {
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately
+}
+
+// preparesFill reports whether something has to change before the agents can restore the volumes.
+func (o Observation) preparesFill(d *Decision) bool {
+	return o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) || o.hadNoData() && o.awaitsAuthMode(d, Fill)
 }
 
 // dataTime returns the time of the restored data, or nil if it is unknown. A survivor's data ends when the quorum was lost.
