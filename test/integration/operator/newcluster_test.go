@@ -54,7 +54,9 @@ func TestNewCluster_WaitsBesideItsBackups(t *testing.T) {
 		}
 		return nil
 	})
-	s.change(withStore)
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Backup.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{}}
+	})
 	s.backUpValue("first")
 
 	lost := s.recreate(withStore)
