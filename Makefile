@@ -144,6 +144,10 @@ bench-gray: ## Measure slow and stalled disks, a frozen process and packet loss,
 bench-usage: ## Measure kubectl etcd usage on a database of 1 GB with a million keys.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchUsage -v -count 1 -timeout 30m
 
+.PHONY: bench-plugin
+bench-plugin: ## Compare the plugin's commands with etcdctl on 10 and 300,000 keys, or OPERATION=small, large, download or permissions. Needs age, curl and zstd.
+	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run 'TestBenchPlugin/$(OPERATION)' -v -count 1 -timeout 60m
+
 .PHONY: bench-backup
 bench-backup: ## Time backups of a small cluster and of 1 GB, their effect on clients, a recovery from the store, and archiving (BENCH_ROUNDS=3). Needs zstd.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchBackup -v -count 1 -timeout 60m

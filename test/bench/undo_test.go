@@ -209,14 +209,14 @@ func compactAll(k *live.Kubernetes, revision int64) {
 }
 
 // putMany writes values of a size, half of each random, in transactions of 100 keys.
-func putMany(t *testing.T, etcd *clientv3.Client, count, size int, key func(int) string) {
+func putMany(t testing.TB, etcd *clientv3.Client, count, size int, key func(int) string) {
 	t.Helper()
 	var writes errgroup.Group
 	writes.SetLimit(4)
 	for first := 0; first < count; first += 100 {
 		writes.Go(func() error {
 			var puts []clientv3.Op
-			for i := first; i < first+100; i++ {
+			for i := first; i < min(first+100, count); i++ {
 				value := make([]byte, size)
 				_, _ = rand.Read(value[:size/2])
 				puts = append(puts, clientv3.OpPut(key(i), string(value)))
