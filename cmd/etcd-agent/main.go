@@ -3,6 +3,7 @@
 //
 //	etcd-agent run             does the task of the environment
 //	etcd-agent query           answers the query on its standard input
+//	etcd-agent download        writes the snapshot that its standard input selects
 //	etcd-agent install FILE    copies the program itself to FILE
 //	etcd-agent copy FROM TO    copies a volume; copy-back keeps the data that TO already has
 package main
@@ -31,7 +32,9 @@ func execute(arguments []string) int {
 	case len(arguments) == 1 && arguments[0] == "run":
 		return run()
 	case len(arguments) == 1 && arguments[0] == "query":
-		return query()
+		return serve(agent.Agent.Query)
+	case len(arguments) == 1 && arguments[0] == "download":
+		return serve(agent.Agent.Download)
 	case len(arguments) == 3 && (arguments[0] == "copy" || arguments[0] == "copy-back"):
 		if err := snapshot.CopyVolume(arguments[1], arguments[2], arguments[0] == "copy-back"); err != nil {
 			fmt.Fprintln(os.Stderr, "etcd-agent:", err)
@@ -80,13 +83,13 @@ func run() int {
 	return code
 }
 
-// query runs next to the idle agent of a pod, whose task it shares.
-func query() int {
+// serve answers a request next to the idle agent of a pod, whose task it shares.
+func serve(answer func(agent.Agent, context.Context, task.Task, io.Reader) error) int {
 	debug.SetGCPercent(50)
 	var t task.Task
 	err := json.Unmarshal([]byte(task.FromVariables(os.Getenv)), &t)
 	if err == nil {
-		err = agent.Agent{Output: os.Stdout}.Query(context.Background(), t, os.Stdin)
+		err = answer(agent.Agent{Output: os.Stdout}, context.Background(), t, os.Stdin)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "etcd-agent:", err)

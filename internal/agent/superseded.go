@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log"
 	"path"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
@@ -72,6 +73,10 @@ func adviseRestore(from *lineage.Cluster, into task.Cluster, hasLatest bool) str
 		target = fmt.Sprintf("with revision %d", from.Revision())
 	case from.Archived():
 		target = "with latest"
+	}
+	if into.Name == "" {
+		flags := strings.NewReplacer("pointInTime", "--at", "revision", "--revision", "latest", "--latest")
+		return fmt.Sprintf("Download the backup %s %s", from.Backup.Path, flags.Replace(target))
 	}
 	return fmt.Sprintf("Run %s, and restore that backup %s", adopt, target)
 }

@@ -39,6 +39,7 @@ type Restore struct {
 	// Origin is, with Latest, where the data comes from that the cluster has; empty if nobody knows.
 	Origin Origin `json:"origin,omitzero"`
 	// Into is, with Latest, the restored cluster if the source may no longer exist. Check then refuses data that the store shows to be superseded.
+	// A download sets only the namespace.
 	Into Cluster `json:"into,omitzero"`
 	// EtcdVersion is that of the members that are to start with the data.
 	EtcdVersion string `json:"etcdVersion,omitempty"`

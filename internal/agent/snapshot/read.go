@@ -43,32 +43,16 @@ func HasIdentity(text string) bool {
 // Read writes the database that a backup has to a file, say: its snapshot without etcd's checksum at the end, with which it was compared. What
 // is written is good only if there is no error. Identities are private keys of age, one a line; they are needed for encrypted backups only.
 func Read(ctx context.Context, s objectstore.Store, m Manifest, identities string, to io.Writer) error {
-	refused := func(err error, advice string) error {
-		return &DiffersError{fmt.Errorf("the object %q in %s does not match the backup %q: %w; %s", m.Stored.Object, s, m.Name, err, advice)}
-	}
-	const another = "choose another backup"
 	download := &download{ctx: ctx, store: s, object: m.Stored.Object}
 	defer download.close()
-	var plain io.Reader = download
-	if m.Stored.Encryption != "" {
-		keys, err := age.ParseIdentities(strings.NewReader(identities))
-		if err != nil {
-			return fmt.Errorf("%w: the backup %q is encrypted for %s, and the provided key is not an age private key: %w; provide a key that starts with AGE-SECRET-KEY-",
-				ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "), err)
-		}
-		plain, err = age.Decrypt(download, keys...)
-		var nobody *age.NoIdentityMatchError
-		if errors.As(err, &nobody) {
-			return fmt.Errorf("%w: the backup %q is encrypted for %s, and no matching private key was provided", ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "))
-		}
-		if err != nil {
-			return download.firstError(refused(err, another))
-		}
+	plain, err := decrypt(download, m, identities)
+	if err != nil {
+		return err
 	}
 	// With more than one, what follows is read, hashed and unpacked while this is hashed and written.
 	unpacked, err := zstd.NewReader(plain, zstd.WithDecoderConcurrency(2), zstd.WithDecoderMaxWindow(8*window))
 	if err != nil {
-		return download.firstError(refused(err, another))
+		return download.firstError(mismatch(s, m, err))
 	}
 	defer unpacked.Close()
 	sink := &sink{to: to, left: m.Snapshot.Size - sha256.Size}
@@ -81,19 +65,63 @@ func Read(ctx context.Context, s objectstore.Store, m Manifest, identities strin
 		if sink.err != nil {
 			return fmt.Errorf("writing the snapshot of the backup %q: %w", m.Name, sink.err)
 		}
-		return download.firstError(refused(err, another))
+		return download.firstError(mismatch(s, m, err))
 	}
 	if _, err := io.Copy(io.Discard, download); err != nil {
-		return download.firstError(refused(err, another))
+		return download.firstError(mismatch(s, m, err))
 	}
 	if download.offset != m.Stored.Size {
-		return refused(fmt.Errorf("it has %d bytes instead of the %d in the manifest", download.offset, m.Stored.Size), another)
+		return mismatch(s, m, fmt.Errorf("it has %d bytes instead of the %d in the manifest", download.offset, m.Stored.Size))
 	}
 	// With this sum the whole is right, so that what is stored need not be hashed as well.
 	if err := snapshot.finish().differs(m.Snapshot.Size, m.Snapshot.SHA256); err != nil {
-		return refused(fmt.Errorf("the snapshot in it: %w", err), another)
+		return mismatch(s, m, fmt.Errorf("the snapshot in it: %w", err))
 	}
 	return nil
+}
+
+// ReadCompressed decrypts a backup, and passes its zstd stream to read. Whoever decompresses it must verify it.
+func ReadCompressed(
+	ctx context.Context, s objectstore.Store, m Manifest, identities string, read func(io.Reader) error,
+) error {
+	download := &download{ctx: ctx, store: s, object: m.Stored.Object}
+	defer download.close()
+	plain, err := decrypt(download, m, identities)
+	if err != nil {
+		return err
+	}
+	if err := read(plain); err != nil {
+		return download.firstError(fmt.Errorf("copying the object %q in %s: %w", m.Stored.Object, s, err))
+	}
+	if download.offset != m.Stored.Size {
+		return mismatch(s, m, fmt.Errorf("it has %d bytes instead of the %d in the manifest", download.offset, m.Stored.Size))
+	}
+	return nil
+}
+
+func decrypt(from *download, m Manifest, identities string) (io.Reader, error) {
+	if m.Stored.Encryption == "" {
+		return from, nil
+	}
+	encrypted := fmt.Errorf("%w: the backup %q is encrypted for %s", ErrIdentity, m.Name, strings.Join(m.Stored.Recipients, ", "))
+	keys, err := age.ParseIdentities(strings.NewReader(identities))
+	if err != nil {
+		return nil, fmt.Errorf("%w, and the provided key is not an age private key: %w; provide a key that starts with AGE-SECRET-KEY-",
+			encrypted, err)
+	}
+	plain, err := age.Decrypt(from, keys...)
+	if errors.As(err, new(*age.NoIdentityMatchError)) {
+		return nil, fmt.Errorf("%w, and no matching private key was provided", encrypted)
+	}
+	if err != nil {
+		return nil, from.firstError(mismatch(from.store, m, err))
+	}
+	return plain, nil
+}
+
+func mismatch(s objectstore.Store, m Manifest, err error) error {
+	return &DiffersError{fmt.Errorf("the object %q in %s does not match the backup %q: %w; choose another backup",
+		m.Stored.Object, s, m.Name, err)}
 }
 
 // Check reads what is stored of a backup through, and compares it with the manifest. It needs no private key, and does not look into

@@ -47,11 +47,11 @@ func (k *Client) PodOf(ctx context.Context, job *batchv1.Job, far func(*corev1.C
 			pod := &pods.Items[i]
 			for n := range pod.Status.ContainerStatuses { // Others may have added containers to the pod.
 				if s := &pod.Status.ContainerStatuses[n]; s.Name == job.Spec.Template.Spec.Containers[0].Name && far(s) {
-					return pod, s, nil
+					return pod, s, checkOOMKilled(pod, s)
 				}
 			}
 			if pod.Status.Phase == corev1.PodFailed {
-				return nil, nil, fmt.Errorf("pod %s/%s failed: %s", pod.Namespace, pod.Name, strings.TrimSuffix(pod.Status.Reason+": "+pod.Status.Message, ": "))
+				return nil, nil, podFailed(pod)
 			}
 			doing = WaitsFor(pod)
 		}

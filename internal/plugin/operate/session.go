@@ -88,7 +88,11 @@ func openSession(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdClust
 
 // run runs etcdctl.
 func (s *session) run(ctx context.Context, args []string, with cli.Streams) error {
-	return s.Exec(ctx, s.pod, s.container, append([]string{etcdctlProgram}, s.withLoginFlag(loginTimeoutFlag, args)...), with)
+	err := s.Exec(ctx, s.pod, s.container, append([]string{etcdctlProgram}, s.withLoginFlag(loginTimeoutFlag, args)...), with)
+	if s.logsIn && cli.ExitCode(err) == cli.ExitKilled { // Without a login, the pod is a member's.
+		return s.WhyKilled(ctx, s.pod, s.container)
+	}
+	return err
 }
 
 // withLoginFlag prepends a flag to the arguments if the session logs in.

@@ -32,12 +32,21 @@ func execAgent(
 	if err != nil {
 		return err
 	}
+	return streamAgent(ctx, k, agent, subcommand, bytes.NewReader(input), read)
+}
+
+// streamAgent is [execAgent] with any input.
+func streamAgent(
+	ctx context.Context, k *cli.Client, agent jobs.Agent, subcommand string, input io.Reader, read func(io.Reader) error,
+) error {
 	return withIdleAgent(ctx, k, agent, func(pod *corev1.Pod) error {
 		return readWhileRunning(ctx, read, func(ctx context.Context, out io.Writer) error {
 			var log bytes.Buffer
 			err := k.Exec(ctx, pod.Name, jobs.AgentContainer, []string{task.Etcd + "/etcd-agent", subcommand},
-				cli.Streams{In: bytes.NewReader(input), Out: out, Err: &log})
-			if code := cli.ExitCode(err); code > 0 {
+				cli.Streams{In: input, Out: out, Err: &log})
+			if code := cli.ExitCode(err); code == cli.ExitKilled {
+				return k.WhyKilled(ctx, pod.Name, jobs.AgentContainer)
+			} else if code > 0 {
 				return fmt.Errorf("the agent exited with code %d: %s", code, escape(bytes.TrimSpace(log.Bytes())))
 			}
 			return err

@@ -27,10 +27,11 @@ import (
 
 func backupsCommand(access *cli.Access) *cobra.Command {
 	group := &cobra.Command{
-		Use: "backups", Short: "List, adopt and delete the backups in a store",
+		Use: "backups", Short: "List, download, adopt and delete the backups in a store",
 		Args: cli.OnlyCommands, RunE: func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
-	group.AddCommand(cli.RunsAgents(listCommand)(access), adoptCommand(access), cli.RunsAgents(deleteCommand)(access))
+	group.AddCommand(cli.RunsAgents(listCommand)(access), cli.RunsAgents(downloadCommand)(access),
+		adoptCommand(access), cli.RunsAgents(deleteCommand)(access))
 	return group
 }
 
