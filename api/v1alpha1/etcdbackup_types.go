@@ -242,6 +242,10 @@ type EtcdBackupStatus struct {
 	// +optional
 	VerificationTook *metav1.Duration `json:"verificationTook,omitempty"`
 
+	// LastDrill is the result of the last finished drill that restored this backup.
+	// +optional
+	LastDrill *DrillStatus `json:"lastDrill,omitempty"`
+
 	// Member that the snapshot was taken from.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional

@@ -325,9 +325,13 @@ type AuthUserStatus struct {
 
 // BackupStatus has the results of drills.
 type BackupStatus struct {
-	// Drill is the current or last drill.
+	// Drill is the current or last drill of the latest data.
 	// +optional
 	Drill *DrillStatus `json:"drill,omitempty"`
+
+	// ChosenDrill is the current or last drill of a backup that the request names. It affects neither the RTO nor the condition Drilled.
+	// +optional
+	ChosenDrill *DrillStatus `json:"chosenDrill,omitempty"`
 
 	// DrillRequest is the value of the annotation etcd.etcd.io/drill that the operator has observed.
 	// +kubebuilder:validation:MaxLength=64
@@ -382,4 +386,21 @@ type DrillStatus struct {
 	// EndedAt is when it ended.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
+
+	// Keys is the number of keys that a successful drill verified.
+	// +optional
+	Keys *int64 `json:"keys,omitempty"`
+
+	// Revision that a successful drill restored. It is later than the backup's if the drill replayed the continuous archive.
+	// +optional
+	Revision int64 `json:"revision,omitempty"`
+
+	// Seconds is how long the drill took to verify the data or to fail, rounded up.
+	// +optional
+	Seconds int64 `json:"seconds,omitempty"`
+
+	// Message describes the result, or the cause of a failure.
+	// +kubebuilder:validation:MaxLength=32768
+	// +optional
+	Message string `json:"message,omitempty"`
 }

@@ -14,7 +14,7 @@ const (
 	AnnotationRotateAuthorities = "etcd.etcd.io/rotate-authorities"
 	// On an `EtcdCluster`: any new value defragments all members (docs/operations.md#defragmentation).
 	AnnotationDefragment = "etcd.etcd.io/defragment"
-	// On an `EtcdCluster`: any new value requests one drill (docs/backup.md#drills).
+	// On an `EtcdCluster`: any new value requests one drill. A value that ends with `backup=NAME` chooses the `EtcdBackup` (docs/backup.md#drills).
 	AnnotationDrill = "etcd.etcd.io/drill"
 	// On an `EtcdCluster`: a time such as `2030-01-02T15:04:05Z`. Until then, changes wait neither for the maintenance window nor for a
 	// rollout slot (docs/fleet.md#start-a-change-now).

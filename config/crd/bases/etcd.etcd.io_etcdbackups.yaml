@@ -1202,6 +1202,55 @@ spec:
                 description: Keys is the number of keys at that revision.
                 format: int64
                 type: integer
+              lastDrill:
+                description: LastDrill is the result of the last finished drill that
+                  restored this backup.
+                properties:
+                  backup:
+                    description: Backup is the EtcdBackup that it restores.
+                    maxLength: 63
+                    type: string
+                  endedAt:
+                    description: EndedAt is when it ended.
+                    format: date-time
+                    type: string
+                  keys:
+                    description: Keys is the number of keys that a successful drill
+                      verified.
+                    format: int64
+                    type: integer
+                  message:
+                    description: Message describes the result, or the cause of a failure.
+                    maxLength: 32768
+                    type: string
+                  outcome:
+                    description: Outcome is Running, Succeeded or Failed.
+                    enum:
+                    - Running
+                    - Succeeded
+                    - Failed
+                    type: string
+                  request:
+                    description: Request is the value that the annotation etcd.etcd.io/drill
+                      had when it started.
+                    maxLength: 64
+                    type: string
+                  revision:
+                    description: Revision that a successful drill restored. It is
+                      later than the backup's if the drill replayed the continuous
+                      archive.
+                    format: int64
+                    type: integer
+                  scheduledAt:
+                    description: ScheduledAt is when it was due.
+                    format: date-time
+                    type: string
+                  seconds:
+                    description: Seconds is how long the drill took to verify the
+                      data or to fail, rounded up.
+                    format: int64
+                    type: integer
+                type: object
               member:
                 description: Member that the snapshot was taken from.
                 maxLength: 63

@@ -72,6 +72,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	written := Status(observed.Object, decision.Report)
 	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, written.Conditions)
 	own := backup.Status.DeepCopy()
+	// The drill controller writes it.
+	own.LastDrill = nil
 	meta.RemoveStatusCondition(&own.Conditions, v1alpha1.ConditionBackedUp) // The RepeatReconciler writes it.
 	return &reconcile.Result{
 		Object: backup, Status: &written, Recorded: own, Events: decision.Events, RequeueAfter: decision.RequeueAfter,

@@ -81,6 +81,7 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	for _, name := range catalog.CurrentBackups(cluster, made) {
 		used[name] = true
 	}
+	used[catalog.AwaitingDrill(cluster)] = true
 	var all v1alpha1.EtcdRestoreList
 	if err := r.Reader.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
@@ -95,7 +96,7 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 		return nil, fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
 	}
 	for i := range clusters.Items {
-		if c := (resources.Cluster{EtcdCluster: &clusters.Items[i]}); c.Spec.Bootstrap != nil && c.Status.ClusterID == "" {
+		if c := (resources.Cluster{EtcdCluster: &clusters.Items[i]}); c.Spec.Bootstrap != nil && (c.Status.ClusterID == "" || naming.IsDrill(c.EtcdCluster)) {
 			used[c.Lifecycle().BootstrapBackup()] = true
 		}
 	}

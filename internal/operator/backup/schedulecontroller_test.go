@@ -106,3 +106,36 @@ func TestARestoredBackupIsKept(t *testing.T) {
 		}
 	}
 }
+
+func TestRetention_KeepsABackupUntilItsDrillHasEnded(t *testing.T) {
+	const request = "1 backup=demo-1"
+	ended := &v1alpha1.BackupStatus{ChosenDrill: &v1alpha1.DrillStatus{Request: request, EndedAt: new(metav1.NewTime(controllertest.Noon))}}
+	for name, c := range map[string]struct {
+		status        *v1alpha1.BackupStatus
+		running, kept bool
+	}{"requested": {kept: true}, "its cluster exists": {status: ended, running: true, kept: true}, "ended": {status: ended}} {
+		cluster := controllertest.Demo()
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Annotations, cluster.Status.Backup = map[string]string{v1alpha1.AnnotationDrill: request}, c.status
+		objects := []client.Object{cluster}
+		if c.running {
+			drill := controllertest.Demo()
+			drill.Name, drill.Labels, drill.Status.ClusterID = "demo-drill", map[string]string{v1alpha1.LabelDrillOf: "demo"}, "c2"
+			drill.Spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "demo-1"}}
+			objects = append(objects, drill)
+		}
+		for day := 1; day <= 2; day++ {
+			backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{
+				Namespace: "default", Name: fmt.Sprint("demo-", day), Labels: map[string]string{v1alpha1.LabelScheduledFor: "demo"},
+				Annotations: map[string]string{catalog.AnnotationScheduledAt: controllertest.Noon.AddDate(0, 0, day-4).Format(time.RFC3339)},
+			}}
+			backup.Status.Conditions = []metav1.Condition{{Type: "Complete", Status: "True"}, {Type: "Verified", Status: "True"}}
+			objects = append(objects, backup)
+		}
+		s := controllertest.NewSituation(t, objects...)
+		s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
+		if _, err := s.Reconcile(); err != nil || slices.Contains(s.Writes, "delete demo-1") == c.kept {
+			t.Errorf("%s: got the writes %v and %v", name, s.Writes, err)
+		}
+	}
+}

@@ -7,9 +7,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// Recorded returns the status of an EtcdBackup without the conditions of other controllers.
+// Recorded returns the status of an EtcdBackup without the fields and conditions of other controllers.
 func Recorded(backup *v1alpha1.EtcdBackup) backupplan.Report {
 	r := backupplan.Report(backup.Status)
+	r.LastDrill = nil
 	r.Conditions = append(reporting.OnlyConditions(r.Conditions, v1alpha1.ConditionComplete, v1alpha1.ConditionVerified), reporting.ReadinessOf(r.Conditions)...)
 	return r
 }

@@ -16,12 +16,13 @@ func TestStatus_KeepsTheStoreAndTheFirstIdentity(t *testing.T) {
 	cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "backups"}}}
 	backup.Status = v1alpha1.EtcdBackupStatus{
 		Path: "default/demo/uid-1/nightly-b1", Encryption: &v1alpha1.BackupEncryption{Recipients: []string{"age1"}},
+		LastDrill:  &v1alpha1.DrillStatus{Outcome: "Failed"},
 		Conditions: []metav1.Condition{{Type: v1alpha1.ConditionBackedUp}, {Type: v1alpha1.ConditionComplete}},
 	}
 	for _, identity := range []v1alpha1.SecretName{{Name: "first"}, {Name: "second"}} {
 		backup.Spec.Encryption = &v1alpha1.BackupEncryption{IdentitySecret: &identity}
 		backup.Status = backupctrl.Status(catalog.Backup{EtcdBackup: backup, Cluster: resources.Cluster{EtcdCluster: cluster}}, backupctrl.Recorded(backup))
-		if s := backup.Status; s.Store == nil || s.Encryption.IdentitySecret.Name != "first" || len(s.Conditions) != 1 {
+		if s := backup.Status; s.Store == nil || s.Encryption.IdentitySecret.Name != "first" || len(s.Conditions) != 1 || s.LastDrill != nil {
 			t.Errorf("with Secret %s: %+v", identity.Name, s)
 		}
 	}

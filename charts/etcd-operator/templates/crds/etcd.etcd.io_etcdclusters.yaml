@@ -5369,13 +5369,19 @@ spec:
               backup:
                 description: Backup has the results of drills.
                 properties:
-                  drill:
+                  chosenDrill:
                     properties:
                       backup:
                         maxLength: 63
                         type: string
                       endedAt:
                         format: date-time
+                        type: string
+                      keys:
+                        format: int64
+                        type: integer
+                      message:
+                        maxLength: 32768
                         type: string
                       outcome:
                         enum:
@@ -5386,9 +5392,48 @@ spec:
                       request:
                         maxLength: 64
                         type: string
+                      revision:
+                        format: int64
+                        type: integer
                       scheduledAt:
                         format: date-time
                         type: string
+                      seconds:
+                        format: int64
+                        type: integer
+                    type: object
+                  drill:
+                    properties:
+                      backup:
+                        maxLength: 63
+                        type: string
+                      endedAt:
+                        format: date-time
+                        type: string
+                      keys:
+                        format: int64
+                        type: integer
+                      message:
+                        maxLength: 32768
+                        type: string
+                      outcome:
+                        enum:
+                        - Running
+                        - Succeeded
+                        - Failed
+                        type: string
+                      request:
+                        maxLength: 64
+                        type: string
+                      revision:
+                        format: int64
+                        type: integer
+                      scheduledAt:
+                        format: date-time
+                        type: string
+                      seconds:
+                        format: int64
+                        type: integer
                     type: object
                   drillRequest:
                     maxLength: 64

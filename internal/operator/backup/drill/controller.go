@@ -1,4 +1,4 @@
-// Package drill runs scheduled restore tests: it restores the latest backup into a temporary EtcdCluster and records the result.
+// Package drill runs restore tests: it restores the latest or a chosen backup into a temporary EtcdCluster and records the result.
 package drill
 
 import (
@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	drillplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/drill/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -21,7 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// drillFieldManager writes the part of the status of an EtcdCluster that is about drills.
+// drillFieldManager writes the part of the status of an EtcdCluster or an EtcdBackup that is about drills.
 const drillFieldManager = naming.FieldManager + "-drill"
 
 // Reconciler runs the drills of each cluster.
@@ -49,9 +50,15 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 	metrics.Drills(name.Namespace, name.Name, results)
 	result := drillResult(cluster, decision)
 	result.RequeueAfter = decision.RequeueAfter
+	if decision.Ended != nil {
+		result.Steps = []reconcile.Step{r.recordInBackup(cluster.Namespace, decision.Ended)}
+	}
 	switch begin := decision.Begin; {
 	case begin != nil:
 		drill := Cluster(observed.Source, begin.Scheduled, begin.Backup, observed.Volume)
+		if begin.Chosen {
+			restoreOnlyBackup(drill)
+		}
 		result.Steps = []reconcile.Step{func(ctx context.Context) error {
 			err := r.Writer.Create(ctx, drill)
 			if err == nil || kube.IsRetryable(err) {
@@ -63,9 +70,26 @@ func (r Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcile
 		}}
 	case decision.End:
 		// Its volume goes with it.
-		result.Steps = []reconcile.Step{func(ctx context.Context) error { return r.Writer.Delete(ctx, observed.Live) }}
+		result.Steps = append(result.Steps, func(ctx context.Context) error { return r.Writer.Delete(ctx, observed.Live) })
 	}
 	return result, nil
+}
+
+// recordInBackup writes the result of a drill to the status of its EtcdBackup, if that still exists.
+func (r Reconciler) recordInBackup(namespace string, ended *v1alpha1.DrillStatus) reconcile.Step {
+	return func(ctx context.Context) error {
+		if ended.Backup == "" {
+			return nil
+		}
+		backup := &v1alpha1.EtcdBackup{}
+		if exists, err := kube.Read(ctx, r.Reader.Live, client.ObjectKey{Namespace: namespace, Name: ended.Backup}, backup); !exists {
+			return err
+		}
+		return r.Report(ctx, &reconcile.Result{
+			Object: backup, Writer: drillFieldManager,
+			Status: &v1alpha1.EtcdBackupStatus{LastDrill: ended}, Recorded: &v1alpha1.EtcdBackupStatus{LastDrill: backup.Status.LastDrill},
+		})
+	}
 }
 
 // drillResult writes the status and the events of a decision.
@@ -90,7 +114,7 @@ func hasDrills(ctx context.Context, r *reconcile.Frame, name client.ObjectKey, c
 		return false, nil // The garbage collector deletes the drill with its owner.
 	}
 	recorded := recordedStatus(cached)
-	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil || requestOf(cached) != ""; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
+	if wanted := cached.Spec.Backup != nil && cached.Spec.Backup.Drill != nil || catalog.DrillRequest(cached) != ""; !wanted && recorded.Backup == nil && len(recorded.Conditions) == 0 {
 		drill := &v1alpha1.EtcdCluster{}
 		_, err := kube.Read(ctx, r.Client, client.ObjectKey{Namespace: name.Namespace, Name: naming.DrillName(name.Name)}, drill)
 		if err != nil || drill.Labels[v1alpha1.LabelDrillOf] != name.Name {

@@ -91,11 +91,14 @@ func TestADrillFromItsBeginningToItsEnd(t *testing.T) {
 	if err := d.Create(context.Background(), restore); err != nil {
 		t.Fatal(err)
 	}
-	if err := d.look(); err != nil || !slices.Equal(d.Writes, []string{"report demo", "delete demo-drill"}) {
+	if err := d.look(); err != nil || !slices.Equal(d.Writes, []string{"report demo", "report newest", "delete demo-drill"}) {
 		t.Errorf("it does %v, %v", d.Writes, err)
 	}
 	if said := d.Condition("Drilled"); !strings.HasPrefix(said, "True DrillSucceeded: Restored EtcdBackup newest") || !strings.Contains(said, "7 keys") {
 		t.Errorf("it says %q", said)
+	}
+	if last := d.lastDrill("newest"); last == nil || last.Outcome != "Succeeded" || *last.Keys != 7 || last.Seconds != 60 {
+		t.Errorf("the backup has the result %+v", last)
 	}
 	if err := d.Delete(context.Background(), restore); err != nil {
 		t.Fatal(err)

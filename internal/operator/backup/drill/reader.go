@@ -3,7 +3,6 @@ package drill
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -38,21 +37,12 @@ type Observed struct {
 	Volume int64
 }
 
-// longestRequest is how much of the annotation's value the status can hold.
-const longestRequest = 64
-
 // DrillRefused returns why a cluster cannot have the drills that it schedules, or "".
 func DrillRefused(c *v1alpha1.EtcdCluster) string {
 	if b, lacks := c.Spec.Backup, catalog.DrillRequirement(c); b != nil && b.Drill != nil && lacks != "" {
 		return "spec.backup.drill requires " + lacks + ": remove the field, and test restores manually"
 	}
 	return ""
-}
-
-// requestOf returns the value of the annotation that requests a drill.
-func requestOf(c *v1alpha1.EtcdCluster) string {
-	request := c.Annotations[v1alpha1.AnnotationDrill]
-	return strings.ToValidUTF8(request[:min(len(request), longestRequest)], "")
 }
 
 // Observe reads everything about the drills of a cluster. The object is to be read live: a drill that was begun already must not be
@@ -63,7 +53,8 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed := Observed{Source: built, Observation: drillplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: naming.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
-		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built), Request: requestOf(cluster),
+		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built),
+		Request: catalog.DrillRequest(cluster), Chosen: catalog.ChosenBackup(cluster),
 		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: reporting.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
 	}}
 	if b := cluster.Spec.Backup; b != nil && b.Drill != nil {
@@ -86,6 +77,9 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if latest := catalog.DrillBackup(cluster, made); latest != nil {
 		observed.Backup = latest.Name
 	}
+	if observed.Chosen != "" {
+		observed.ChoiceRefused = catalog.ChoiceRefused(cluster, observed.Chosen, made)
+	}
 	return observed, nil
 }
 
@@ -105,7 +99,7 @@ func drillsBlockedBy(c resources.Cluster) string {
 		return "the cluster is hibernated: set spec.size"
 	case c.Status.ClusterID == "":
 		return "the cluster has not been bootstrapped yet"
-	case c.Archives() && !meta.IsStatusConditionTrue(c.Status.Conditions, v1alpha1.ConditionArchived):
+	case c.Archives() && catalog.AwaitingDrill(c.EtcdCluster) == "" && !meta.IsStatusConditionTrue(c.Status.Conditions, v1alpha1.ConditionArchived):
 		return "the continuous archive is lagging or was just enabled: see the Archived condition"
 	}
 	return ""
@@ -132,7 +126,8 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 		scheduled = live.CreationTimestamp.Time
 	}
 	observed.Drill = &drillplan.Drill{
-		Request: requestOf(live), Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
+		Chosen:  live.Annotations[catalog.AnnotationScheduledAt] == "" && live.Annotations[v1alpha1.AnnotationDrill] != "",
+		Request: catalog.DrillRequest(live), Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
 		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable), Backup: lifecycle.Of(live).BootstrapBackup(),
 	}
 	if available := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {

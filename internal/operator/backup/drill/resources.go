@@ -38,7 +38,7 @@ func Cluster(c resources.Cluster, scheduled time.Time, backup string, volume int
 			Security: drillSecurity(c, of.Security),
 		},
 	}
-	if request := requestOf(c.EtcdCluster); request != "" {
+	if request := catalog.DrillRequest(c.EtcdCluster); request != "" {
 		drill.Annotations[v1alpha1.AnnotationDrill] = request
 	}
 	if naming.SameMinor(drill.Spec.Version, of.Version) {
@@ -57,6 +57,12 @@ func Cluster(c resources.Cluster, scheduled time.Time, backup string, volume int
 	}
 	drill.Spec.Config = knownConfig(resources.Cluster{EtcdCluster: drill})
 	return drill
+}
+
+// restoreOnlyBackup turns a drill into one of a chosen backup. It replays no archive, and has no scheduled time, by which it is recognized.
+func restoreOnlyBackup(drill *v1alpha1.EtcdCluster) {
+	drill.Spec.Bootstrap.Latest = false
+	delete(drill.Annotations, catalog.AnnotationScheduledAt)
 }
 
 // admitBesideMembers lets a pod onto the nodes of the cluster's members. The cluster keeps these apart; where each node has one, a drill would

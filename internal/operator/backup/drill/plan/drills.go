@@ -5,6 +5,7 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"time"
 
 	"github.com/robfig/cron/v3"
@@ -46,6 +47,8 @@ type Observation struct {
 	Spec *Spec
 	// Request is the value of the annotation that requests a drill, or empty.
 	Request string
+	// Chosen is the EtcdBackup that the request names, or empty. ChoiceRefused is why it cannot be drilled, or empty.
+	Chosen, ChoiceRefused string
 	// Blocked is why none may begin now; empty if one may.
 	Blocked string
 	// NameProblem is an object that has the name of the drill's EtcdCluster: another cluster's, or one that is left of an earlier drill.
@@ -65,6 +68,8 @@ type Drill struct {
 	Scheduled, Started time.Time
 	// Request is the cluster's request at the start of the drill.
 	Backup, Request string
+	// Chosen reports whether it restores a chosen backup instead of the latest data.
+	Chosen bool
 	// Terminating is whether it is being deleted.
 	Terminating bool
 	// Available is whether it serves.
@@ -88,12 +93,15 @@ const (
 type Begin struct {
 	Scheduled time.Time
 	Backup    string
+	Chosen    bool
 }
 
 // Decision has the next step and the status that follow, and when the next round begins.
 type Decision struct {
 	// Begin is the drill to begin; nil if there is none.
 	Begin *Begin
+	// Ended is the result to record in the drill's EtcdBackup before End; nil if there is none.
+	Ended *v1alpha1.DrillStatus
 	// End is whether the EtcdCluster of the drill is to be deleted.
 	End       bool
 	Status    v1alpha1.BackupStatus
@@ -136,76 +144,110 @@ func Decide(o Observation) (Decision, error) {
 		return d, err
 	}
 	d.Status.DrillWaitsFor = ""
-	if d.Condition.Type == "" {
+	if d.Condition.Type == "" && (o.Spec != nil || o.Chosen == "") {
 		d.Condition = reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: reporting.Unknown, Reason: v1alpha1.ReasonDrillPending,
 			Message: "No drill has finished yet", LastTransitionTime: metav1.NewTime(o.Now)}
 	}
 	if parsed != nil && !o.Spec.Suspended {
 		d.Next = parsed.Next(o.Now)
 	}
-	switch last := o.Recorded.Drill; {
-	case o.Drill != nil:
-		o.checkDrill(&d)
-	case last != nil && last.Outcome == Running:
-		o.recordEnd(&d, *last, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
-		d.RequeueAfter = soon
-	case o.isRequested():
-		o.start(&d, o.Now.Truncate(time.Second))
-	case parsed != nil && !o.Spec.Suspended:
-		o.begin(&d, parsed)
-	}
+	o.advance(&d, parsed)
 	o.overdue(&d, parsed)
 	return d, nil
 }
 
+// advance follows the current drill, or starts the next one.
+func (o Observation) advance(d *Decision, parsed cron.Schedule) {
+	if o.Drill != nil {
+		o.checkDrill(d)
+		return
+	}
+	for _, chosen := range []bool{false, true} {
+		if last := *recordOf(&o.Recorded, chosen); last != nil && last.Outcome == Running {
+			o.recordEnd(d, chosen, *last, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
+			d.RequeueAfter = soon
+			return
+		}
+	}
+	switch {
+	case o.isRequested() && o.ChoiceRefused != "":
+		// The request fails instead of waiting, because it would hold up the scheduled drills.
+		o.recordEnd(d, true, v1alpha1.DrillStatus{Request: o.Request}, Failed, "Cannot start the drill: "+o.ChoiceRefused)
+		d.RequeueAfter = soon
+	case o.isRequested():
+		o.start(d, Begin{Scheduled: o.Now.Truncate(time.Second), Backup: cmp.Or(o.Chosen, o.Backup), Chosen: o.Chosen != ""})
+	case parsed != nil && !o.Spec.Suspended:
+		o.begin(d, parsed)
+	}
+}
+
+// recordOf returns the field for a drill. A drill of a chosen backup has its own, so that it does not count as a scheduled one.
+func recordOf(status *v1alpha1.BackupStatus, chosen bool) **v1alpha1.DrillStatus {
+	if chosen {
+		return &status.ChosenDrill
+	}
+	return &status.Drill
+}
+
 // isRequested reports whether no drill has started since the last request.
 func (o Observation) isRequested() bool {
-	return o.Request != "" && o.Request != ptr.Deref(o.Recorded.Drill, v1alpha1.DrillStatus{}).Request
+	return o.Request != "" && o.Request != ptr.Deref(*recordOf(&o.Recorded, o.Chosen != ""), v1alpha1.DrillStatus{}).Request
 }
 
 // checkDrill looks whether a drill runs, has succeeded or has failed.
 func (o Observation) checkDrill(d *Decision) {
 	seen := o.Drill
 	run := v1alpha1.DrillStatus{Outcome: Running, ScheduledAt: reporting.TimeTo(seen.Scheduled), Backup: seen.Backup, Request: seen.Request}
-	last := o.Recorded.Drill
+	last := *recordOf(&o.Recorded, seen.Chosen)
 	known := last != nil && reporting.TimeOf(last.ScheduledAt).Equal(seen.Scheduled) && last.Request == seen.Request
 	d.RequeueAfter = running
 	// While no operator runs, a drill does not get on.
 	switch age := min(o.Now.Sub(seen.Started), o.Now.Sub(o.WatchedSince)); {
 	case known && last.Outcome != Running:
-		d.End = !seen.Terminating
+		d.Ended, d.End = last, !seen.Terminating
 	case seen.Completed && seen.Available:
 		took := max(seen.Compared.Sub(seen.Started), 0)
-		d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
-		o.recordEnd(d, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
+		if !seen.Chosen {
+			d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
+		}
+		run.Keys, run.Revision, run.Seconds = new(seen.Keys), seen.Revision, seconds(took)
+		o.recordEnd(d, seen.Chosen, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
 			run.Backup, took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
-		o.recordEnd(d, run, Failed, fmt.Sprintf("Failed to restore EtcdBackup %s: %s", run.Backup, seen.Message))
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore EtcdBackup %s: %s", run.Backup, seen.Message))
 		d.End = !seen.Terminating
 	case seen.Terminating:
-		o.recordEnd(d, run, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 	case age > o.timeout():
-		o.recordEnd(d, run, Failed, fmt.Sprintf("EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
 		d.End = true
 	default:
 		if !known {
 			d.addEvent(false, v1alpha1.ReasonDrillBegun, fmt.Sprintf("Started a drill: restoring EtcdBackup %s into EtcdCluster %s", run.Backup, o.Name))
 		}
-		d.Status.Drill = &run
+		*recordOf(&d.Status, seen.Chosen) = &run
 		d.RequeueAfter = min(running, o.timeout()-age+soon)
 	}
 }
 
-// recordEnd records the end of a drill.
-func (o Observation) recordEnd(d *Decision, run v1alpha1.DrillStatus, outcome v1alpha1.DrillOutcome, message string) {
-	run.Outcome, run.EndedAt = outcome, reporting.TimeTo(o.Now)
-	d.Status.Drill = &run
+// seconds rounds a duration up to at least one second.
+func seconds(d time.Duration) int64 { return max(int64(math.Ceil(d.Seconds())), 1) }
+
+// recordEnd records the end of a drill. The result for a chosen backup says nothing about the latest data, so it leaves the condition alone.
+func (o Observation) recordEnd(d *Decision, chosen bool, run v1alpha1.DrillStatus, outcome v1alpha1.DrillOutcome, message string) {
+	run.Outcome, run.EndedAt, run.Message = outcome, reporting.TimeTo(o.Now), reporting.Brief(message)
+	if outcome == Failed && o.Drill != nil {
+		run.Seconds = seconds(o.Now.Sub(o.Drill.Started))
+	}
+	*recordOf(&d.Status, chosen), d.Ended = &run, &run
 	status, reason := reporting.False, v1alpha1.ReasonDrillFailed
 	if outcome == Succeeded {
 		status, reason = reporting.True, v1alpha1.ReasonDrillSucceeded
 	}
-	d.Condition = reporting.Following(reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}, o.Condition, o.Now)
+	if !chosen {
+		d.Condition = reporting.Following(reporting.Condition{Type: v1alpha1.ConditionDrilled, Status: status, Reason: reason, Message: message}, o.Condition, o.Now)
+	}
 	d.addEvent(outcome != Succeeded, reason, message)
 }
 
@@ -221,24 +263,24 @@ func (o Observation) begin(d *Decision, parsed cron.Schedule) {
 		}
 		return
 	}
-	if o.start(d, due); d.Begin == nil {
+	if o.start(d, Begin{Scheduled: due, Backup: o.Backup}); d.Begin == nil {
 		d.Next = due
 	}
 }
 
 // start starts a drill that is due, or records why it has to wait.
-func (o Observation) start(d *Decision, due time.Time) {
+func (o Observation) start(d *Decision, due Begin) {
 	waits := reporting.Problem{Reason: v1alpha1.ReasonDrillWaiting}
 	switch {
 	case !o.NameProblem.IsZero():
 		waits = o.NameProblem
 	case o.Blocked != "":
 		waits.Message = o.Blocked
-	case o.Backup == "":
+	case due.Backup == "":
 		waits.Message = "the cluster has no complete EtcdBackup: take a backup, or set spec.backup.schedule"
 	default:
 		// The status keeps the obstacle until the EtcdCluster exists: the API server may refuse to make it.
-		d.Begin, d.RequeueAfter, d.Status.DrillWaitsFor = &Begin{Scheduled: due, Backup: o.Backup}, soon, o.Recorded.DrillWaitsFor
+		d.Begin, d.RequeueAfter, d.Status.DrillWaitsFor = &due, soon, o.Recorded.DrillWaitsFor
 		return
 	}
 	d.Status.DrillWaitsFor, d.RequeueAfter = waits.Message, waiting
@@ -261,7 +303,7 @@ func (o Observation) overdue(d *Decision, parsed cron.Schedule) {
 		return
 	}
 	d.Overdue = second.Add(o.timeout())
-	if run := o.Drill; run != nil && run.Started.Add(o.timeout()).After(d.Overdue) {
+	if run := o.Drill; run != nil && !run.Chosen && run.Started.Add(o.timeout()).After(d.Overdue) {
 		d.Overdue = run.Started.Add(o.timeout())
 	}
 }
