@@ -30,7 +30,10 @@ func OnCluster(access *Access, do func(ctx context.Context, k *Client, cluster *
 		if err != nil {
 			return err
 		}
-		return do(command.Context(), k, cluster, command.OutOrStdout())
+		if err := do(command.Context(), k, cluster, command.OutOrStdout()); err != nil {
+			return err
+		}
+		return k.defaultResult(command.Context(), cluster.Name)
 	}
 }
 

@@ -45,6 +45,9 @@ func WrongFlagOr(command *cobra.Command, err error, otherwise string) error {
 	if !errors.As(err, &unknown) {
 		return err
 	}
+	if len(unknown.GetSpecifiedName()) == 1 { // A single letter is close to every short name.
+		return fmt.Errorf("%w: %s", err, otherwise)
+	}
 	var names []string
 	command.Flags().VisitAll(func(flag *pflag.Flag) { names = append(names, flag.Name) })
 	if meant := Closest(unknown.GetSpecifiedName(), names); meant != "" {

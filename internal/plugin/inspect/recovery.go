@@ -3,6 +3,7 @@ package inspect
 import (
 	"context"
 	"fmt"
+	"math"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,6 +21,8 @@ type recovery struct {
 	// Point is the moment whose data can be restored for certain, and From what it is restored from.
 	Point *metav1.Time `json:"point,omitempty"`
 	From  string       `json:"from,omitempty"`
+	// RPOSeconds is the longest period of writes that would be lost. It is unset if all data is at risk, and otherwise at least 1.
+	RPOSeconds int64 `json:"rpoSeconds,omitempty"`
 	// Caveat continues the printed RPO.
 	Caveat string `json:"-"`
 	// Cause is why there is no Point.
@@ -79,13 +82,40 @@ func unconfirmedRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.Et
 	return ""
 }
 
+// atRisk returns the period of writes that would be lost. Point must be set.
+func (r *recovery) atRisk(now time.Time) time.Duration {
+	if r.HibernatedAt != nil {
+		now = r.HibernatedAt.Time
+	}
+	return max(now.Sub(r.Point.Time), 0)
+}
+
+// withRPO returns a copy of the summaries with RPOSeconds set. The originals lack it, so that time alone is no change for --watch.
+func withRPO(all []summary, now time.Time) []summary {
+	timed := append([]summary{}, all...)
+	for i := range timed {
+		if r := &timed[i].Recovery; r.Point != nil {
+			r.RPOSeconds = max(int64(math.Ceil(r.atRisk(now).Seconds())), 1)
+		}
+	}
+	return timed
+}
+
+// rpoColumn returns the RPO for a table.
+func (r *recovery) rpoColumn(now time.Time) string {
+	if r.Point == nil {
+		return "all data"
+	}
+	return duration.HumanDuration(r.atRisk(now))
+}
+
 // loss says what would be lost.
 func (r *recovery) loss(now time.Time) string {
 	if r.Point == nil {
 		return "all data: " + r.Cause
 	}
 	if r.HibernatedAt != nil {
-		return fmt.Sprintf("at most the last %s before hibernation (from %s)", duration.HumanDuration(max(r.HibernatedAt.Sub(r.Point.Time), 0)), r.From)
+		return fmt.Sprintf("at most the last %s before hibernation (from %s)", duration.HumanDuration(r.atRisk(now)), r.From)
 	}
 	return fmt.Sprintf("at most %s (from %s)", duration.HumanDuration(now.Sub(r.Point.Time)), r.From)
 }

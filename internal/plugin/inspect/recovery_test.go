@@ -1,6 +1,8 @@
 package inspect
 
 import (
+	"encoding/json"
+	"strings"
 	"testing"
 	"time"
 
@@ -19,5 +21,21 @@ func TestSummary_RPOStopsGrowingWhileHibernated(t *testing.T) {
 	s, want := summarize(cluster, nil), "at most the last 8s before hibernation (from the continuous archive; no backup in its store is verified)"
 	if loss := s.Recovery.loss(time.Now()); loss != want || s.NextBackup != nil {
 		t.Errorf("the RPO is %q, and the next backup at %v", loss, s.NextBackup)
+	}
+}
+
+func TestRPOSeconds_IsNeverZero(t *testing.T) {
+	now := time.Now()
+	ago := func(d time.Duration) *metav1.Time { return new(metav1.NewTime(now.Add(-d))) }
+	for want, r := range map[string]recovery{
+		`"recovery":{}`:    {},
+		`"rpoSeconds":1}`:  {Point: ago(0)},
+		`"rpoSeconds":90}`: {Point: ago(90 * time.Second)},
+		`"rpoSeconds":8,`:  {Point: ago(time.Hour + 8*time.Second), HibernatedAt: ago(time.Hour)},
+	} {
+		all := []summary{{Recovery: r}}
+		if got, err := json.Marshal(withRPO(all, now)); err != nil || !strings.Contains(string(got), want) || all[0].Recovery.RPOSeconds != 0 {
+			t.Errorf("got %s and %v, want %s", got, err, want)
+		}
 	}
 }

@@ -60,6 +60,7 @@ func reportCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return errors.Join(fmt.Errorf("writing %s: %w", file, err), os.Remove(file))
 			}
+			cli.SetResult(ctx, map[string]any{"file": file, "files": r.files, "missing": append([]string{}, r.missing...)})
 			fmt.Fprintf(out, "wrote %s with %d files; review them before you share it\n", file, r.files)
 			if len(r.missing) > 0 {
 				fmt.Fprintf(out, "%d items could not be read; see missing.txt\n", len(r.missing))
@@ -68,7 +69,7 @@ func reportCommand(access *cli.Access) *cobra.Command {
 		}),
 	}
 	command.Flags().StringVar(&file, "file", "", "File to write. Defaults to the cluster's name and the time")
-	return command
+	return cli.WithResult(command, "the name of the file, and what could not be read")
 }
 
 // report is an archive that is being written.

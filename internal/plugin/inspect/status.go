@@ -122,11 +122,14 @@ func showStatus(ctx context.Context, k *cli.Client, names []string, flags *statu
 		}
 		if err == nil && (last == nil || !equality.Semantic.DeepEqual(all, last)) {
 			printer := statusPrinter{out: out, now: time.Now(), version: version, color: cli.HasColor(out)}
+			if last != nil && flags.format == "yaml" {
+				fmt.Fprintln(out, "---")
+			}
 			switch {
 			case flags.format != "" && len(names) > 0:
-				err = flags.format.Print(out, all[0])
+				err = flags.format.Print(out, withRPO(all, printer.now)[0])
 			case flags.format != "":
-				err = flags.format.Print(out, all)
+				err = flags.format.Print(out, withRPO(all, printer.now))
 			case len(names) > 0:
 				err = printer.cluster(&all[0])
 			default:

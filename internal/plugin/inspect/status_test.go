@@ -93,11 +93,15 @@ Odd                 Unknown   of somebody else
 NAMESPACE   NAME   STATUS     READY   VERSION   DATABASE   LAST BACKUP   PROBLEMS
 default     demo   Degraded   1/2     3.6.18    3Mi (0%)   130m ago      QuorumLost
 `
-	for _, arguments := range []string{"status", "status --all-namespaces", "status -l !team"} {
-		once := *k // --all-namespaces changes its namespace.
-		if got, err := run(t, &once, arguments); err != nil || "\n"+got != want {
+	for _, arguments := range []string{"status", "status -l !team"} {
+		if got, err := run(t, k, arguments); err != nil || "\n"+got != want {
 			t.Errorf("%s: %v\n%s\nwant%s", arguments, err, got, want)
 		}
+	}
+	everywhere := *k // --all-namespaces changes its namespace.
+	column := regexp.MustCompile(`LAST BACKUP   RPO +PROBLEMS\n.* 130m ago +\d+[hm]\w* +QuorumLost\n$`)
+	if got, err := run(t, &everywhere, "status -A"); err != nil || !column.MatchString(got) {
+		t.Errorf("status -A lacks the RPO: %v\n%s", err, got)
 	}
 	if got, err := run(t, k, "status -l team=shop"); err != nil || strings.Contains(got, "demo") {
 		t.Errorf("the selector matches no cluster: %v\n%s", err, got)
@@ -108,7 +112,8 @@ default     demo   Degraded   1/2     3.6.18    3Mi (0%)   130m ago      QuorumL
 		t.Errorf("%v\n%s", err, got)
 	}
 	var all []summary
-	if got, err = run(t, k, "status -o json"); err != nil || json.Unmarshal([]byte(got), &all) != nil || len(all) != 1 {
+	if got, err = run(t, k, "status -o json"); err != nil || json.Unmarshal([]byte(got), &all) != nil || len(all) != 1 ||
+		all[0].Recovery.RPOSeconds < 7800 || one.Recovery.RPOSeconds < 7800 {
 		t.Errorf("%v\n%s", err, got)
 	}
 	if got, err = run(t, k, "status demo -o yaml"); err != nil || !strings.Contains(got, "\nleader: demo-0\n") {

@@ -68,9 +68,15 @@ func (p statusPrinter) phase(s *summary) string {
 // list prints one line for each cluster.
 func (p statusPrinter) list(all []summary, namespace string) error {
 	out := tabwriter.NewWriter(p, 0, 0, 3, ' ', 0)
+	wide := func(cell string) string {
+		if namespace != metav1.NamespaceAll {
+			return ""
+		}
+		return cell + "\t"
+	}
 	switch {
 	case len(all) > 0:
-		fmt.Fprintf(out, "NAMESPACE\tNAME\t%s\tREADY\tVERSION\tDATABASE\tLAST BACKUP\tPROBLEMS\n", p.paint(plain, "STATUS"))
+		fmt.Fprintf(out, "NAMESPACE\tNAME\t%s\tREADY\tVERSION\tDATABASE\tLAST BACKUP\t%sPROBLEMS\n", p.paint(plain, "STATUS"), wide("RPO"))
 	case namespace == metav1.NamespaceAll:
 		fmt.Fprintln(out, "No EtcdClusters found.")
 	default:
@@ -81,8 +87,9 @@ func (p statusPrinter) list(all []summary, namespace string) error {
 		if s.NewestBackup != nil {
 			backup = duration.HumanDuration(p.now.Sub(s.NewestBackup.CompletedAt.Time)) + " ago"
 		}
-		fmt.Fprintf(out, "%s\t%s\t%s\t%s\t%s\t%s%s\t%s\t%s\n",
-			s.Namespace, s.Name, p.phase(s), cmp.Or(s.Ready, "-"), cmp.Or(s.Version, "-"), quantity(s.DBSize), s.share(), backup, s.problems())
+		fmt.Fprintf(out, "%s\t%s\t%s\t%s\t%s\t%s%s\t%s\t%s%s\n",
+			s.Namespace, s.Name, p.phase(s), cmp.Or(s.Ready, "-"), cmp.Or(s.Version, "-"), quantity(s.DBSize), s.share(), backup,
+			wide(s.Recovery.rpoColumn(p.now)), s.problems())
 	}
 	return out.Flush()
 }

@@ -9,9 +9,11 @@ import (
 )
 
 func versionCommand(access *cli.Access) *cobra.Command {
-	return &cobra.Command{
+	command := &cobra.Command{
 		Use: "version", Short: "Print the version of the plugin and the image of the operator", Args: cobra.NoArgs,
 		RunE: func(command *cobra.Command, _ []string) error {
+			versions := map[string]string{"plugin": access.Version}
+			cli.SetResult(command.Context(), versions)
 			fmt.Fprintln(command.OutOrStdout(), "Plugin:", access.Version)
 			k, err := access.Connect()
 			if err != nil {
@@ -20,9 +22,12 @@ func versionCommand(access *cli.Access) *cobra.Command {
 			image, err := k.AgentImage(command.Context())
 			if err != nil {
 				image = "unknown (it is not installed, or this namespace has no cluster and you may not read ClusterRoleBindings)"
+			} else {
+				versions["operatorImage"] = image
 			}
 			_, err = fmt.Fprintln(command.OutOrStdout(), "Operator:", image)
 			return err
 		},
 	}
+	return cli.WithResult(command, "the version of the plugin, and the operator's image if it is known")
 }

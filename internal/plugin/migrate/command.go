@@ -65,7 +65,7 @@ func migrateCommand(access *cli.Access) *cobra.Command {
 		stageCommand(access, v1alpha1.MigrationAbort, (*stageChange).abort, "Remove the new members from a migration's source",
 			"The operator removes the members that it has added, and leaves the source as it was. Afterwards, delete the EtcdCluster."),
 	)
-	return command
+	return cli.WithResult(command, "a List of the objects in the manifest, without Secrets")
 }
 
 func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Writer) error {
@@ -74,6 +74,7 @@ func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Wri
 	case err != nil:
 		return err
 	case !flags.apply && !flags.applySecrets:
+		cli.SetResult(ctx, plan.Manifest())
 		return plan.Print(out, flags.commandLine(k.Namespace))
 	case plan.owners.controller() != "":
 		return fmt.Errorf("the source is controlled by %s: keep that object, and stop its operator first. For the findings and the steps, run: %s",
@@ -86,7 +87,10 @@ func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Wri
 		objects = append(objects, secret)
 	}
 	if flags.applySecrets {
-		return applyAll(ctx, k, plan.Cluster.Name, objects, out)
+		if err = applyAll(ctx, k, plan.Cluster.Name, objects, out); err == nil {
+			cli.SetResult(ctx, plan.Manifest())
+		}
+		return err
 	}
 	for _, finding := range plan.Findings {
 		fmt.Fprintln(out, "Note:", finding)
@@ -94,6 +98,7 @@ func migrate(ctx context.Context, k *cli.Client, flags *migrateFlags, out io.Wri
 	if err := applyAll(ctx, k, plan.Cluster.Name, append(objects, plan.Manifest()...), out); err != nil {
 		return err
 	}
+	cli.SetResult(ctx, plan.Manifest())
 	if err := plan.removal.editRevisions(ctx, k, plan.removal.hold); err != nil {
 		fmt.Fprintf(out, "Warning: uninstalling the source's release would delete Secrets that it needs: %v\n", err)
 	}

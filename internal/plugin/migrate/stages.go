@@ -56,7 +56,7 @@ func stageCommand(access *cli.Access, stage v1alpha1.MigrationStage, run func(*s
 		}),
 	}
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }
 
 func isMigrated(cluster *v1alpha1.EtcdCluster) bool {

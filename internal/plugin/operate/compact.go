@@ -62,11 +62,13 @@ func compactCommand(access *cli.Access) *cobra.Command {
 			}
 			_, err = session.ask(ctx, "compaction", strconv.FormatInt(revision, 10), "--physical", "--command-timeout", timeout.String())
 			if err != nil && strings.HasSuffix(err.Error(), rpctypes.ErrCompacted.Error()) {
+				cli.SetResult(ctx, map[string]any{"revision": revision, "compacted": false})
 				fmt.Fprintln(out, "nothing to compact: the history up to this revision was already discarded")
 				return nil
 			} else if err != nil {
 				return err
 			}
+			cli.SetResult(ctx, map[string]any{"revision": revision, "compacted": true})
 			fmt.Fprintf(out, "etcdcluster/%s compacted to revision %d; the database file keeps its size until you run %s\n", cluster.Name, revision, kubectl.For(cluster).Defrag())
 			return nil
 		}),
@@ -74,7 +76,7 @@ func compactCommand(access *cli.Access) *cobra.Command {
 	command.Flags().Int64Var(&revision, "revision", 0, "Revision to compact to. Defaults to the current revision")
 	command.Flags().BoolVar(&force, "force", false, "Compact even if the continuous archive, a mirror or a restore of keys still needs the history")
 	command.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "Maximum time to wait")
-	return command
+	return cli.WithResult(command, "the revision, and whether it was compacted now")
 }
 
 // needsHistory says why the earlier versions of a cluster's keys are needed still, and until when.

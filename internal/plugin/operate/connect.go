@@ -64,20 +64,20 @@ func connectCommand(access *cli.Access) *cobra.Command {
 			}
 			if !apply {
 				fmt.Fprintf(out, "# %s\n%s", to.instructions(c), &manifests)
-				return nil
+				return setManifests(ctx, manifests.String())
 			}
 			if err := applyAll(ctx, k, manifests.String(), out); err != nil {
 				return err
 			}
 			fmt.Fprintln(out, to.instructions(c))
-			return nil
+			return setManifests(ctx, manifests.String())
 		}),
 	}
 	command.Flags().StringVar(&to.App, "from", "", "Namespace of the application")
 	command.Flags().StringVar(&user, "etcd-user", naming.ClientName, "User in spec.security.auth.users whose certificate the application gets")
 	command.Flags().StringVar(&to.Copy, "secret-name", "", "Name of the Secret in the application's namespace. Defaults to the name of the original")
 	command.Flags().BoolVar(&apply, "apply", false, "Apply the objects instead of printing them")
-	return command
+	return cli.WithResult(command, "a List of the objects")
 }
 
 // complete validates the flags, and adds the values that depend on the cluster.
@@ -176,4 +176,15 @@ func applyAll(ctx context.Context, k *cli.Client, manifests string, out io.Write
 		}
 	}
 	return nil
+}
+
+// setManifests makes the objects in the manifests the command's result.
+func setManifests(ctx context.Context, manifests string) error {
+	documents, err := cli.ReadDocuments("-", strings.NewReader(manifests))
+	var objects []client.Object
+	for _, document := range documents {
+		objects = append(objects, document.DeepCopy())
+	}
+	cli.SetResult(ctx, objects)
+	return err
 }

@@ -50,7 +50,7 @@ func defragCommand(access *cli.Access) *cobra.Command {
 		}),
 	}
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }
 
 // awaitDefragmentation waits for a request if --wait is set, and returns the cause for each member whose database has not shrunk.

@@ -43,7 +43,7 @@ func expandCommand(access *cli.Access) *cobra.Command {
 	}
 	flags.confirmation.Flag(command)
 	command.Flags().BoolVar(&flags.dryRun, "dry-run", false, "Only print which PVCs would be moved")
-	return command
+	return cli.WithResult(command, "the PVCs with their old and new sizes")
 }
 
 type expandFlags struct {
@@ -71,6 +71,7 @@ func (f *expandFlags) expand(ctx context.Context, k *cli.Client, cluster *v1alph
 		return err
 	}
 	if e.preview(out, small); f.dryRun {
+		cli.SetResult(ctx, e.result(small, true))
 		return nil
 	}
 	if err := f.confirmation.Ask(""); err != nil {
@@ -86,8 +87,17 @@ func (f *expandFlags) expand(ctx context.Context, k *cli.Client, cluster *v1alph
 				name, err, name+copySuffix, kubectl.For(cluster).Expand())
 		}
 	}
+	cli.SetResult(ctx, e.result(small, false))
 	fmt.Fprintf(out, "Resuming EtcdCluster %s/%s\n", cluster.Namespace, cluster.Name)
 	return e.setPaused(ctx, false)
+}
+
+func (e expansion) result(small map[string]*corev1.PersistentVolumeClaim, dryRun bool) map[string]any {
+	pvcs := []any{}
+	for _, name := range slices.Sorted(maps.Keys(small)) {
+		pvcs = append(pvcs, map[string]any{"name": name, "from": small[name].Status.Capacity.Storage(), "to": e.sizeOf(name)})
+	}
+	return map[string]any{"dryRun": dryRun, "pvcs": pvcs}
 }
 
 func (e expansion) preview(out io.Writer, small map[string]*corev1.PersistentVolumeClaim) {

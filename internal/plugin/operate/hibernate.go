@@ -45,7 +45,7 @@ func hibernateCommand(access *cli.Access) *cobra.Command {
 		}),
 	}
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }
 
 // resize sets the size of a cluster.

@@ -14,7 +14,7 @@ import (
 )
 
 func moveLeaderCommand(access *cli.Access) *cobra.Command {
-	return &cobra.Command{
+	command := &cobra.Command{
 		Use:   "move-leader CLUSTER [MEMBER]",
 		Short: "Transfer leadership to another member",
 		Long: "Transfer leadership to the given member, or to the healthy voter with the least lag. " +
@@ -32,7 +32,9 @@ func moveLeaderCommand(access *cli.Access) *cobra.Command {
 				if err != nil {
 					return err
 				}
+				result := map[string]string{"leader": to.Name, "previousLeader": cluster.Status.Leader}
 				if to.Name == cluster.Status.Leader {
+					cli.SetResult(ctx, result)
 					fmt.Fprintf(out, "etcdcluster/%s: %s is already the leader\n", cluster.Name, to.Name)
 					return nil
 				}
@@ -44,11 +46,13 @@ func moveLeaderCommand(access *cli.Access) *cobra.Command {
 				if _, err := session.ask(ctx, "move-leader", to.ID); err != nil {
 					return err
 				}
+				cli.SetResult(ctx, result)
 				fmt.Fprintf(out, "etcdcluster/%s: transferred leadership to %s from %s\n", cluster.Name, to.Name, cluster.Status.Leader)
 				return nil
 			})(command, args)
 		},
 	}
+	return cli.WithResult(command, "the new and the previous leader")
 }
 
 // nextLeader is the member that is to lead: the one that is named, or the one that is least behind. A healthy member has a

@@ -47,7 +47,7 @@ func replaceCommand(access *cli.Access) *cobra.Command {
 		},
 	}
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }
 
 // replace adds a member to those that are to be replaced. Those that were replaced already are taken off the list.

@@ -49,5 +49,5 @@ func restartCommand(access *cli.Access) *cobra.Command {
 		}),
 	}
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }

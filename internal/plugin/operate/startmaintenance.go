@@ -42,5 +42,5 @@ func startMaintenanceCommand(access *cli.Access) *cobra.Command {
 	}
 	command.Flags().DurationVar(&duration, "for", time.Hour, "How long changes start without waiting")
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }

@@ -46,5 +46,5 @@ func wakeCommand(access *cli.Access) *cobra.Command {
 	}
 	command.Flags().Int32Var(&size, "size", 0, "Number of members: 1, 3, 5, 7 or 9. Defaults to the size before hibernation")
 	waits.Flags(command)
-	return command
+	return cli.WithResult(command, "the EtcdCluster")
 }

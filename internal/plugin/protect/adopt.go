@@ -57,6 +57,7 @@ func adoptCommand(access *cli.Access) *cobra.Command {
 			if err := createAdopted(ctx, k, backup); err != nil {
 				return err
 			}
+			cli.SetResult(ctx, backup)
 			fmt.Fprintf(command.OutOrStdout(), "etcdbackup/%s created\n", name)
 			if !wait {
 				return nil
@@ -71,7 +72,7 @@ func adoptCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringSliceVar(&recipients, "recipients", nil, "The age public keys of the backup. Defaults to the public keys of --identity-secret")
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is verified")
 	command.MarkFlagsOneRequired("name")
-	return command
+	return cli.WithResult(command, "the EtcdBackup")
 }
 
 // stepOfTrial says how far a backup is that is to be tried out. Without a trial it has failed: nobody knows whether it is good.

@@ -38,6 +38,7 @@ func backupCommand(access *cli.Access) *cobra.Command {
 			if err := k.Create(ctx, backup); err != nil {
 				return err
 			}
+			cli.SetResult(ctx, backup)
 			fmt.Fprintf(out, "etcdbackup/%s created\n", backup.Name)
 			if !wait {
 				return nil
@@ -48,7 +49,7 @@ func backupCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringVar(&name, "name", "", "Name of the EtcdBackup. Defaults to the cluster's name with a random suffix")
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the backup is stored and verified")
 	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")
-	return command
+	return cli.WithResult(command, "the EtcdBackup")
 }
 
 // named is how an object is called that is made for a cluster: by a name that was given, or by the cluster's and some letters.

@@ -49,6 +49,7 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			if dryRun {
 				err := k.Patch(ctx, restore, client.MergeFrom(before), client.DryRunAll)
 				if err == nil {
+					cli.SetResult(ctx, restore)
 					fmt.Fprintf(out, "Dry run; a rollback would return the whole cluster to its data from before %s, and discard any writes since the restore\n", name)
 				}
 				return err
@@ -56,6 +57,7 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 			if err := k.Patch(ctx, restore, client.MergeFrom(before)); err != nil {
 				return err
 			}
+			cli.SetResult(ctx, restore)
 			fmt.Fprintf(out, "%s: set spec.completion to %s\n", name, completion)
 			if !wait {
 				return nil
@@ -78,7 +80,7 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 	}
 	command.Flags().BoolVar(&wait, "wait", false, "Wait until the restore has ended")
 	command.Flags().DurationVar(&timeout, "timeout", time.Hour, "Maximum time to wait")
-	return command
+	return cli.WithResult(command, "the EtcdRestore, or the changes in a dry run of keys or objects")
 }
 
 // stepOfCompletion describes a restore that should end in a phase.

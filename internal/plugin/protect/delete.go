@@ -37,7 +37,7 @@ func deleteCommand(access *cli.Access) *cobra.Command {
 	d.from.flags(command)
 	d.confirmation.Flag(command)
 	command.Flags().BoolVar(&d.dryRun, "dry-run", false, "Check and list the backups, and delete nothing")
-	return command
+	return cli.WithResult(command, "the paths of the backups, and their EtcdBackups")
 }
 
 // deletion is one run of backups delete.
@@ -56,6 +56,7 @@ func (d *deletion) run(ctx context.Context, args []string, out io.Writer) error 
 		return err
 	}
 	if d.dryRun {
+		cli.SetResult(ctx, d.result(targets))
 		_, err := fmt.Fprint(out, describeTargets("Would delete", targets), "Dry run; nothing was deleted\n")
 		return err
 	}
@@ -75,8 +76,21 @@ func (d *deletion) run(ctx context.Context, args []string, out io.Writer) error 
 	if err := d.remove(ctx, targets); err != nil {
 		return fmt.Errorf("%w\nThese backups may still be in the store: %s", err, strings.Join(paths, " "))
 	}
+	cli.SetResult(ctx, d.result(targets))
 	_, err = fmt.Fprint(out, describeTargets("Deleted", targets))
 	return err
+}
+
+func (d *deletion) result(targets []deletionTarget) map[string]any {
+	backups := []any{}
+	for _, target := range targets {
+		names := []string{}
+		for _, object := range target.objects {
+			names = append(names, object.Name)
+		}
+		backups = append(backups, map[string]any{"path": target.path, "etcdBackups": names})
+	}
+	return map[string]any{"dryRun": d.dryRun, "backups": backups}
 }
 
 // check resolves the arguments, and has an agent confirm that each is a backup.

@@ -86,3 +86,46 @@ func TestDrill_WaitsForItsOwnResult(t *testing.T) {
 		})
 	}
 }
+
+func TestDrill_RefusesTheBackupOfAnotherCluster(t *testing.T) {
+	k := drillable(t, "other", func(*v1alpha1.EtcdClusterSpec) {})
+	_, err := plugintest.Run(t, k, strings.Fields("drill demo --backup nightly"), protect.Group)
+	if cluster, _ := k.GetCluster(t.Context(), "demo"); err == nil || !strings.Contains(err.Error(), "not a backup of this") || len(cluster.Annotations) > 0 {
+		t.Errorf("got the error %v and the annotations %v", err, cluster.Annotations)
+	}
+}
+
+func TestDrill_PrintsTheResultOfAChosenBackup(t *testing.T) {
+	for want, c := range map[string]struct {
+		outcome           v1alpha1.DrillOutcome
+		replaced, ignored bool
+	}{
+		"outcome: Succeeded": {outcome: "Succeeded"}, "outcome: Failed": {outcome: "Failed"},
+		"has replaced this one": {replaced: true}, "Upgrade the operator": {ignored: true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			k := drillable(t, "demo", func(*v1alpha1.EtcdClusterSpec) {})
+			time.AfterFunc(5*time.Second, func() {
+				cluster, _ := k.GetCluster(t.Context(), "demo")
+				if c.replaced {
+					cluster.Annotations[v1alpha1.AnnotationDrill] = "another"
+					_ = k.Update(t.Context(), cluster)
+				}
+				request := cluster.Annotations[v1alpha1.AnnotationDrill]
+				status := &v1alpha1.BackupStatus{DrillRequest: request, ChosenDrill: &v1alpha1.DrillStatus{Request: request, Outcome: c.outcome}}
+				if c.replaced || c.ignored {
+					status.Drill, status.ChosenDrill = &v1alpha1.DrillStatus{Request: request, Outcome: "Succeeded"}, nil
+				}
+				cluster.Status.Backup = status
+				_ = k.Status().Update(t.Context(), cluster)
+			})
+			out, err := plugintest.Run(t, k, strings.Fields("drill demo --backup nightly --wait -o yaml"), protect.Group)
+			if err != nil {
+				out += err.Error()
+			}
+			if !strings.Contains(out, want) || (err == nil) != (c.outcome == "Succeeded") {
+				t.Errorf("want %q, got %v and:\n%s", want, err, out)
+			}
+		})
+	}
+}

@@ -61,7 +61,7 @@ func recoverCommand(access *cli.Access) *cobra.Command {
 	command.Flags().StringVar(&flags.identityFile, "identity-file", "", "File with the age private key, from which --apply creates that Secret")
 	command.Flags().BoolVar(&flags.apply, "apply", false, "Create the cluster and wait until it is available")
 	flags.earlier.flags(command)
-	return command
+	return cli.WithResult(command, "with --store a List of the EtcdBackup and the EtcdCluster, otherwise the changed or created object")
 }
 
 func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *recoverFlags, out io.Writer) error {
@@ -89,6 +89,7 @@ func recoverCluster(ctx context.Context, k *cli.Client, wanted string, flags *re
 		if err := checkNoPVCs(ctx, k, recovered.cluster); err != nil {
 			recovered.notes = append(recovered.notes, "Warning: "+err.Error())
 		}
+		cli.SetResult(ctx, []client.Object{recovered.backup, recovered.cluster})
 		return recovered.print(out)
 	}
 	for _, note := range recovered.notes {
@@ -121,6 +122,7 @@ func applyRecovered(ctx context.Context, k *cli.Client, recovered recoveredClust
 	if err != nil {
 		return err
 	}
+	cli.SetResult(ctx, []client.Object{backup, cluster})
 	fmt.Fprintf(out, "etcdbackup/%s created\netcdcluster/%s %s\n", backup.Name, cluster.Name, verb)
 	// spec.bootstrap has the user's choice, and the store in the spec may be lost.
 	if err := choose(ctx, k, cluster, nil); err != nil {

@@ -89,7 +89,7 @@ func restoreCommand(access *cli.Access) *cobra.Command {
 		panic(err) // It was defined above.
 	}
 	command.AddCommand(confirmCommand(access), rollbackCommand(access))
-	return command
+	return cli.WithResult(command, "the EtcdRestore, or the changes in a dry run of keys or objects")
 }
 
 func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, flags *restoreFlags, out io.Writer) error {
@@ -135,7 +135,11 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRestore, preview string, flags *restoreFlags, out io.Writer) error {
 	if flags.keys.spec.DryRun {
 		fmt.Fprint(out, "Dry run; nothing is changed. ", preview)
-		return k.Create(ctx, restore, client.DryRunAll)
+		err := k.Create(ctx, restore, client.DryRunAll)
+		if err == nil {
+			cli.SetResult(ctx, restore)
+		}
+		return err
 	}
 	if err := flags.confirmation.Ask(preview); err != nil {
 		return err
@@ -162,6 +166,7 @@ func createApproved(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRe
 	if err := k.Create(ctx, restore, client.FieldValidation("Strict")); err != nil {
 		return err
 	}
+	cli.SetResult(ctx, restore)
 	created := restore.DeepCopy()
 	restore.Spec.ApprovedUID = string(restore.UID)
 	if err := k.Patch(ctx, restore, client.MergeFrom(created)); err != nil {

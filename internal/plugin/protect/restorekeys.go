@@ -181,6 +181,7 @@ func previewKeys(ctx context.Context, k *cli.Client, agent jobs.Agent, kind task
 		return nil, err
 	}
 	result.notes = append(result.notes, "Dry run; a "+operation+" would do the following. It skips the keys marked conflict or leased")
+	cli.SetResult(ctx, result.document(query))
 	result.printNotes(out)
 	return result.changes, result.print(out, query)
 }

@@ -67,7 +67,7 @@ func undeleteCommand(access *cli.Access) *cobra.Command {
 	command.SetFlagErrorFunc(wrongUndeleteFlag)
 	command.MarkFlagsMutuallyExclusive("at", "revision", "burst", "since")
 	command.MarkFlagsMutuallyExclusive("backup", "burst", "since")
-	return command
+	return cli.WithResult(command, "the EtcdRestore, or the changes in a dry run")
 }
 
 // wrongUndeleteFlag refers to restore for the flags that only it has.

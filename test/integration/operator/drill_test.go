@@ -204,4 +204,23 @@ func TestDrill_RunsOnceForEachRequestWithoutASchedule(t *testing.T) {
 	if now := s.cluster().Status.Backup; now.DrillWaitsFor != "" || !now.Drill.ScheduledAt.Equal(done.Drill.ScheduledAt) {
 		t.Errorf("another drill is due: %+v", now)
 	}
+
+	// A chosen backup gets its own result, and the cluster keeps its RTO.
+	s.put("later", "value")
+	s.backup("later")
+	s.becomes("later", "Completed", "Complete", metav1.ConditionTrue)
+	output = s.kubectlEtcd("drill", "demo", "--backup", "newest", "--wait", "--timeout", longPatience.String(), "-o", "json")
+	if !strings.Contains(output, `"keys": 1,`) {
+		t.Errorf("the command printed:\n%s", output)
+	}
+	s.noDrill()
+	backup, now := &v1alpha1.EtcdBackup{}, s.cluster().Status.Backup
+	s.get("newest", backup)
+	if last := backup.Status.LastDrill; last == nil || last.Outcome != drillplan.Succeeded || last.Request != now.DrillRequest ||
+		!meta.IsStatusConditionTrue(backup.Status.Conditions, v1alpha1.ConditionComplete) {
+		t.Errorf("the backup has the status %+v", backup.Status)
+	}
+	if !now.DrillSucceededAt.Equal(done.DrillSucceededAt) || *now.DrillTook != *done.DrillTook || now.Drill.Request != done.Drill.Request {
+		t.Errorf("the cluster's RTO has changed: %+v", now)
+	}
 }
