@@ -88,18 +88,43 @@ type Admin interface {
 }
 
 // Change applies changes of users and roles in their order, unless etcd's users and roles have changed since they were read. If it is
-// interrupted, the next reconcile plans the rest.
-func Change(ctx context.Context, admin Admin, address string, step authplan.ChangeAuth, passwords map[string]string) error {
+// interrupted, the next reconcile plans the rest. The proofs of passwords, which may be nil, stay valid where possible.
+func Change(
+	ctx context.Context, admin Admin, address string, step authplan.ChangeAuth, passwords map[string]string, proofs *Proofs,
+) error {
 	switch enabled, revision, err := admin.AuthStatus(ctx, address); {
 	case err != nil:
 		return err
 	case enabled != step.Enabled || revision != step.Revision:
 		return &kube.StaleError{What: "etcd's users and roles have changed"}
 	}
+	carries := proofs != nil && len(proofs.proven) > 0 && proofs.provenAt == step.Revision
 	for _, change := range step.Steps {
 		if err := admin.ChangeAuth(ctx, address, change, passwords[change.User]); err != nil {
 			return err
 		}
+		carries = carries && proofs.carryOver(ctx, admin, address, change)
 	}
 	return nil
+}
+
+// Proofs records whose password etcd accepts or rejects, as of one revision of its users and roles. Each proof costs
+// etcd a bcrypt hash.
+type Proofs struct {
+	proven   map[string]state.Proof
+	provenAt uint64
+}
+
+// carryOver advances the proofs past a change, and reports whether etcd has had no other change. Otherwise they keep
+// their revision, so all passwords are verified again. It must follow each change: in a batch, changes that another
+// client has made redundant could hide that client's change of a password.
+func (p *Proofs) carryOver(ctx context.Context, admin Admin, address string, change state.AuthStep) bool {
+	if _, revision, err := admin.AuthStatus(ctx, address); err != nil || revision != p.provenAt+1 {
+		return false
+	}
+	if change.Change != state.GrantRole && change.Change != state.RevokeRole {
+		delete(p.proven, change.User)
+	}
+	p.provenAt++
+	return true
 }

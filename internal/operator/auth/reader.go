@@ -67,9 +67,7 @@ type State struct {
 	// generation is that of the EtcdCluster, readAt when the Secrets were read, and askedAt when etcd was last asked.
 	generation      int64
 	readAt, askedAt time.Time
-	// proven is whose password etcd takes or refuses, as of its revision provenAt.
-	proven   map[string]state.Proof
-	provenAt uint64
+	Proofs
 }
 
 // Read reads the Secrets with the JWT signing key and the passwords.

@@ -213,11 +213,28 @@ func (p *play) round(ctx context.Context) (over bool, err error) {
 		p.found.Outcome = failed
 		return true, nil
 	}
+	p.finishAuth(observed, decision.Actions)
 	took, unserved, err := p.settle(ctx)
 	p.found.Unserved += unserved
 	p.pass(roundTime + took)
 	p.acted = p.moment()
 	return false, err
+}
+
+// finishAuth applies the batches that follow a change of users and roles. Simulating a reconcile for each batch would
+// compare all permissions each time.
+func (p *play) finishAuth(observed observe.Observed, actions []state.Action) {
+	if !slices.ContainsFunc(actions, func(a state.Action) bool { _, is := a.(authplan.ChangeAuth); return is }) {
+		return
+	}
+	batches := authplan.Batches(observed.Auth, observed.Cluster.Recorded.Auth)
+	for _, batch := range batches[min(1, len(batches)):] {
+		p.pass(roundTime)
+		p.etcd.applyAuth(batch...)
+		step := describe(authplan.ChangeAuth{Steps: batch}, nil)
+		step.After = p.moment().Sub(p.started)
+		p.found.Steps = append(p.found.Steps, step)
+	}
 }
 
 // decide notes when a change starts to wait for the maintenance window, and from then on simulates an open window.

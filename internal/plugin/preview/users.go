@@ -57,11 +57,17 @@ func (m *members) AuthStatus(context.Context, string) (enabled bool, revision ui
 
 // ChangeAuth implements act.Etcd.
 func (m *members) ChangeAuth(_ context.Context, _ string, step state.AuthStep, _ string) error {
+	m.applyAuth(step)
+	return nil
+}
+
+func (m *members) applyAuth(steps ...state.AuthStep) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	m.users.Revision++
-	m.users.change(step)
-	return nil
+	for _, step := range steps {
+		m.users.Revision++
+		m.users.change(step)
+	}
 }
 
 func (u *users) change(step state.AuthStep) {

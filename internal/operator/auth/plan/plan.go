@@ -202,6 +202,19 @@ func firstSteps(steps []state.AuthStep) []state.AuthStep {
 	return steps
 }
 
+// Batches returns the steps that are known to be due, divided among reconciles.
+func Batches(auth state.Auth, recorded *v1alpha1.AuthStatus) (batches [][]state.AuthStep) {
+	a := &Plan{Report: recorded}
+	if auth.Wanted && auth.Store.Read {
+		a.reconcile(auth)
+	}
+	for rest := a.steps; len(rest) > 0; {
+		batch := firstSteps(rest)
+		batches, rest = append(batches, batch), rest[len(batch):]
+	}
+	return batches
+}
+
 func (a *Plan) summary(auth state.Auth) string {
 	declared := slices.DeleteFunc(slices.Clone(auth.Users), func(u state.AuthUser) bool { return isOwn(u.Name) })
 	message := fmt.Sprintf("Authentication is enabled: users (%d) and roles (%d) match the spec", len(declared), len(auth.Roles))

@@ -131,7 +131,7 @@ func (w *Executor) do(ctx context.Context, o observe.Observed, action state.Acti
 	case authplan.WriteAuthSecret:
 		return auth.WriteAuthSecret(ctx, w.Writer, o.Desired, step)
 	case authplan.ChangeAuth:
-		return w.callMember(o, step.Via, func(address string) error { return auth.Change(ctx, w.Etcd, address, step, o.Passwords) })
+		return w.callMember(o, step.Via, func(address string) error { return auth.Change(ctx, w.Etcd, address, step, o.Passwords, o.Proofs) })
 	case plan.DeleteObject:
 		return w.deleteObject(ctx, o.Desired, step)
 	case plan.DeleteConfig:

@@ -100,6 +100,8 @@ type Observed struct {
 	SourceEndpoints []etcd.Endpoint
 	// Passwords are those of etcd's users that are to have one.
 	Passwords map[string]string
+	// Proofs are the results of verifying them, which last until the next reconcile.
+	Proofs *auth.Proofs
 	// ClientSecrets are the Secrets with certificates for applications.
 	ClientSecrets []*corev1.Secret
 	// Hashing compares the data of the members in the background.
@@ -266,6 +268,7 @@ func (r *Reader) askEtcd(ctx context.Context, c resources.Cluster, held inKubern
 	c.MemberServices.Enabled = inventory.UsesMemberServices(c, held.Workloads, held.Claims)
 	setWantedPeerURLs(c, list)
 	observed.Auth, observed.Passwords = r.auth(c).Query(ctx, observed.Cluster.Recorded, held.auth, observed.authAddress()), held.auth.Passwords
+	observed.Proofs = &held.auth.Proofs
 	return nil
 }
 
