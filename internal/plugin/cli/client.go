@@ -4,7 +4,6 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/kubernetes"
@@ -52,15 +51,17 @@ type Client struct {
 
 // Connect loads the kubeconfig and returns clients for its current context.
 func (c *Kubeconfig) Connect() (*Client, error) {
+	show := HideElapsed() // client-go may prompt for a user name.
 	config, err := c.ToRESTConfig()
-	if err != nil {
+	if show(); err != nil {
 		return nil, fmt.Errorf("loading the kubeconfig: %w", err)
 	}
+	hideElapsedDuringLogin(config)
 	// As many requests as kubectl makes. With client-go's own limit some plans took a minute.
 	config.QPS, config.Burst = 50, 300
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
-	config.WarningHandler = rest.NewWarningWriter(escaping{os.Stderr}, rest.WarningWriterOptions{Deduplicate: true})
-	k := &Client{Config: config, Notes: escaping{os.Stderr}}
+	config.WarningHandler = rest.NewWarningWriter(standardError(), rest.WarningWriterOptions{Deduplicate: true})
+	k := &Client{Config: config, Notes: standardError()}
 	if k.Namespace, k.NamespaceGiven, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return nil, err
 	}

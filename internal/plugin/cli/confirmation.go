@@ -27,6 +27,7 @@ func (c *Confirmation) Ask(preview string) error {
 	if c.yes || !IsTerminal(in) {
 		return nil
 	}
+	defer HideElapsed()()
 	fmt.Fprint(c.command.ErrOrStderr(), preview, "Continue? [y/N] ")
 	answers := make(chan string, 1)
 	go func() {

@@ -24,9 +24,11 @@ func Run(root *cobra.Command) int {
 	ctx, end := context.WithCancelCause(told)
 	defer end(nil)
 	signal.Ignore(syscall.SIGPIPE) // It would end the plugin at once.
-	root.SetOut(escaping{&printed{to: os.Stdout, unread: func() { end(errNobodyReads) }}})
-	root.SetErr(escaping{os.Stderr})
+	root.SetOut(escaping{&printed{to: elapsed.share(os.Stdout), unread: func() { end(errNobodyReads) }}})
+	root.SetErr(standardError())
+	stopElapsed := elapsed.start(os.Stderr)
 	err := root.ExecuteContext(ctx)
+	stopElapsed()
 	switch code := ExitCode(err); {
 	case errors.Is(context.Cause(ctx), errNobodyReads):
 		return 128 + int(syscall.SIGPIPE) // As of a program that the signal has ended.
@@ -38,6 +40,8 @@ func Run(root *cobra.Command) int {
 	}
 	return 0
 }
+
+func standardError() io.Writer { return escaping{elapsed.share(os.Stderr)} }
 
 // EndSignals are the signals that end a command, beside Ctrl-C: somebody kills it, or closes its terminal. After nohup it goes on without one.
 func EndSignals() []os.Signal {
@@ -69,6 +73,8 @@ func IsTerminal(stream any) bool {
 	case escaping:
 		return IsTerminal(stream.raw)
 	case *printed:
+		return IsTerminal(stream.to)
+	case sharedOutput:
 		return IsTerminal(stream.to)
 	}
 	file, is := stream.(*os.File)

@@ -49,6 +49,7 @@ func logsCommand(access *cli.Access) *cobra.Command {
 				}
 			}
 			if flags.follow {
+				defer cli.HideElapsed()()
 				return (&follower{Client: k, out: out, logs: map[string]*followedLog{}}).follow(ctx, cluster, &flags)
 			}
 			return printLogs(ctx, k, cluster, &flags, out)

@@ -37,6 +37,7 @@ func shellCommand(access *cli.Access) *cobra.Command {
 					return err
 				}
 				defer session.close()
+				defer cli.HideElapsed()()
 				with := cli.Streams{In: command.InOrStdin(), Out: cli.Raw(out), Err: cli.Raw(command.ErrOrStderr())}
 				if len(args) > 1 {
 					asked := withoutProgram(args[1:])
