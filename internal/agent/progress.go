@@ -45,16 +45,8 @@ func (b meteredBody) Read(p []byte) (int, error) {
 // reportProgress logs now and then, until it is stopped, how much of a size was read since, and answers whoever asks for that.
 func (a Agent) reportProgress(ctx context.Context, read func() int64, size int64) (stop func()) {
 	began, before := time.Now(), read()
-	mux := http.NewServeMux()
-	mux.HandleFunc(task.ProgressPath, func(w http.ResponseWriter, _ *http.Request) {
-		// Bytes that are read again after a failure count once.
-		_ = json.NewEncoder(w).Encode(task.Progress{Read: min(read()-before, size), Total: size})
-	})
-	unlisten, err := listen(ctx, a.Listen, mux)
-	if err != nil {
-		log.Print("etcd-agent: cannot serve progress: ", err)
-		unlisten = func() {}
-	}
+	// Bytes that are read again after a failure count once.
+	unlisten := a.serveProgress(ctx, func() task.Progress { return task.Progress{Read: min(read()-before, size), Total: size} })
 	done := make(chan struct{})
 	go func() {
 		for {
@@ -71,4 +63,16 @@ func (a Agent) reportProgress(ctx context.Context, read func() int64, size int64
 		unlisten()
 		log.Printf("etcd-agent: read %d MiB in %s", (read()-before+1<<20-1)>>20, time.Since(began).Round(time.Millisecond))
 	}
+}
+
+// serveProgress answers the operator's queries until it is stopped.
+func (a Agent) serveProgress(ctx context.Context, progress func() task.Progress) (stop func()) {
+	mux := http.NewServeMux()
+	mux.HandleFunc(task.ProgressPath, func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(progress()) })
+	stop, err := listen(ctx, a.Listen, mux)
+	if err != nil {
+		log.Print("etcd-agent: cannot serve progress: ", err)
+		return func() {}
+	}
+	return stop
 }

@@ -34,6 +34,8 @@ func (a Agent) restoreKeys(ctx context.Context, t task.Task) (task.Result, error
 	if restore.Leader = a.members(t).connectLeader(ctx, sources.Live); restore.Leader != nil {
 		defer func() { _ = restore.Leader.Close() }()
 	}
+	restore.Progress = &writeback.Progress{}
+	defer a.serveProgress(ctx, restore.Progress.Report)()
 	run := restore.Run
 	if t.Kind == task.UndoKeys {
 		run = restore.Undo

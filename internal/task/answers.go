@@ -11,7 +11,7 @@ const ProgressPath = "/progress"
 
 // Progress is how far an agent is.
 type Progress struct {
-	// Read is how many bytes were read from the store, of Total.
+	// Read is how many bytes were read from the store, of Total. A restore of keys and its rollback count keys instead.
 	Read  int64 `json:"read"`
 	Total int64 `json:"total"`
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
@@ -29,10 +30,12 @@ type Restore struct {
 	// Recipients are the age public keys for the undo record.
 	Recipients []string
 	Pace       writeback.Pace
+	// Progress, if set, counts the writes.
+	Progress *writeback.Progress
 }
 
 func (r Restore) writer() writeback.Writer {
-	return writeback.Writer{Etcd: cmp.Or(r.Leader, r.Etcd), Pace: r.Pace}
+	return writeback.Writer{Etcd: cmp.Or(r.Leader, r.Etcd), Pace: r.Pace, Progress: r.Progress}
 }
 
 func (r Restore) planner() objects.Planner {
@@ -102,15 +105,16 @@ func (r Restore) planKeys(ctx context.Context) (writeback.Plan, error) {
 func (r Restore) Undo(ctx context.Context) (task.KeyOutcome, error) {
 	undo, created, err := r.planUndo(ctx, true)
 	if err == nil {
+		r.Progress.ExpectSteps(undo.Steps)
 		err = r.writer().ReopenNamespaces(ctx, created.Steps)
 	}
 	if err == nil {
-		err = created.Run(ctx, r.Etcd)
+		err = created.Run(ctx, r.Etcd, r.Progress)
 	}
 	if err != nil {
 		return task.KeyOutcome{}, err
 	}
-	revisions, err := writeback.Write(ctx, r.writer().Etcd, undo.Steps, true)
+	revisions, err := r.writer().Write(ctx, undo.Steps, true)
 	if err == nil {
 		err = r.record().saveRollback(ctx, undo.Steps, revisions)
 	}
@@ -127,14 +131,15 @@ func (r Restore) PlanUndo(ctx context.Context) (writeback.Plan, error) {
 	if err != nil {
 		return writeback.Plan{}, err
 	}
-	for i, step := range undo.Steps {
-		current, err := past.Get(ctx, r.Etcd, string(step.Key), clientv3.WithKeysOnly())
-		if err != nil {
-			return writeback.Plan{}, err
+	err = writeback.ReadMetadata(ctx, r.Etcd, undo.Steps, func(i int, current []*mvccpb.KeyValue, _ int64) {
+		step := &undo.Steps[i]
+		deleted := len(current) == 0 && step.Compared != 0 && step.Kind != task.Remove
+		if deleted || len(current) > 0 && current[0].ModRevision != step.Compared {
+			step.Kind = task.Conflict
 		}
-		if len(current.Kvs) == 0 && step.Compared != 0 && step.Kind != task.Remove || len(current.Kvs) > 0 && current.Kvs[0].ModRevision != step.Compared {
-			undo.Steps[i].Kind = task.Conflict
-		}
+	})
+	if err != nil {
+		return writeback.Plan{}, err
 	}
 	created.AddTo(&undo)
 	return undo, nil
@@ -178,16 +183,27 @@ func (r Restore) planUndo(ctx context.Context, save bool) (undo writeback.Plan, 
 // findWrites finds the steps that an interrupted restore has written.
 func (r Restore) findWrites(ctx context.Context, steps []writeback.Step) ([]int64, error) {
 	revisions := make([]int64, len(steps))
-	for i, step := range steps {
-		if step.Writes() {
-			current, err := past.Get(ctx, r.Etcd, string(step.Key))
-			if err != nil {
-				return nil, err
-			}
-			revisions[i] = step.WrittenAt(current.Kvs, current.Header.Revision)
+	var changed []int
+	err := writeback.ReadMetadata(ctx, r.Etcd, steps, func(i int, current []*mvccpb.KeyValue, revision int64) {
+		switch step := steps[i]; {
+		case !step.Writes():
+		case len(current) > 0 && (current[0].ModRevision != step.Compared || step.Terminating):
+			changed = append(changed, i) // Only the value shows who has written it.
+		default:
+			revisions[i] = step.WrittenAt(current, revision)
 		}
+	})
+	if err != nil {
+		return nil, err
 	}
-	return revisions, nil
+	err = writeback.InParallel(ctx, changed, func(ctx context.Context, i int) error {
+		current, err := past.Get(ctx, r.Etcd, string(steps[i].Key))
+		if err == nil {
+			revisions[i] = steps[i].WrittenAt(current.Kvs, current.Header.Revision)
+		}
+		return err
+	})
+	return revisions, err
 }
 
 func (r Restore) checkClusterID(ctx context.Context) error {

@@ -75,6 +75,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 
 func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
 	keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
+	keyRestores.Progress = r.Reader.Progress
 	return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), refusal)
 }
 

@@ -96,9 +96,12 @@ func (o Rollback) order() (batches [][]int) {
 }
 
 // Run deletes the objects. One that has changed meanwhile stays, and is an error, because what it uses must stay too: the next attempt plans again.
-func (o Rollback) Run(ctx context.Context, etcd *clientv3.Client) error {
-	for _, batch := range o.order() {
+func (o Rollback) Run(ctx context.Context, etcd *clientv3.Client, progress *writeback.Progress) error {
+	batches := o.order()
+	progress.Expect(len(slices.Concat(batches...)))
+	for _, batch := range batches {
 		err := writeback.InParallel(ctx, batch, func(ctx context.Context, i int) error {
+			defer progress.Advance()
 			if o.kept[i] != "" {
 				return nil
 			}

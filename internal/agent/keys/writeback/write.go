@@ -33,7 +33,7 @@ const (
 // clients such as kube-apiserver, which resume a watch after the revision of the last event, cannot miss another event of the same revision.
 //
 // resumed means that an earlier attempt may have written some of the steps.
-func Write(ctx context.Context, etcd *clientv3.Client, steps []Step, resumed bool) ([]int64, error) {
+func (r Writer) Write(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
 	revisions, room := make([]int64, len(steps)), semaphore.NewWeighted(inFlightBytes)
 	writes, limited := errgroup.WithContext(ctx)
 	for i, step := range steps {
@@ -46,7 +46,9 @@ func Write(ctx context.Context, etcd *clientv3.Client, steps []Step, resumed boo
 		}
 		writes.Go(func() (err error) {
 			defer room.Release(size)
-			revisions[i], err = step.write(limited, etcd, resumed)
+			if revisions[i], err = step.write(limited, r.Etcd, resumed); err == nil {
+				r.Progress.Advance()
+			}
 			return err
 		})
 	}

@@ -45,6 +45,8 @@ func (p Pace) AwaitControllers(ctx context.Context, requests int, deleted time.T
 type Writer struct {
 	Etcd *clientv3.Client
 	Pace Pace
+	// Progress may be nil.
+	Progress *Progress
 }
 
 // maxBatch limits how many steps are copied for one write.
@@ -55,16 +57,19 @@ type stagedWriter struct {
 	Stages
 	etcd      *clientv3.Client
 	pace      Pace
+	progress  *Progress
 	steps     []Step
 	resumed   bool
 	revisions []int64
 	err       error
 }
 
-// WriteInStages is like [Write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
+// WriteInStages is like [Writer.Write], and keeps Kubernetes controllers from deleting or replacing the restored objects. Each is written without its
 // owner references, which are added once the garbage collector knows the object and its owners.
 func (r Writer) WriteInStages(ctx context.Context, steps []Step, resumed bool) ([]int64, error) {
 	w := &stagedWriter{Stages: StagesOf(steps), etcd: r.Etcd, pace: r.Pace, steps: steps, resumed: resumed, revisions: make([]int64, len(steps))}
+	w.progress = r.Progress
+	r.Progress.ExpectSteps(steps)
 	ofNamespaces, ofOthers := w.Dependents()
 	w.stopDeletions(ctx)
 	for n, batch := range w.Passive {
@@ -118,7 +123,7 @@ func (w *stagedWriter) write(ctx context.Context, batch []int) {
 	if w.err != nil {
 		return
 	}
-	revisions, err := Write(ctx, w.etcd, steps, w.resumed)
+	revisions, err := Writer{Etcd: w.etcd, Progress: w.progress}.Write(ctx, steps, w.resumed)
 	for n, i := range batch {
 		w.revisions[i] = revisions[n]
 	}

@@ -29,6 +29,8 @@ import (
 type Reconciler struct {
 	*reconcile.Frame
 	Agents jobs.Agents
+	// Progress, if set, queries the progress of an agent. See [jobs.AskProgress].
+	Progress func(ctx context.Context, address string) (task.Progress, error)
 	// UnfinishedRestores lists the restores that are replacing all data of a cluster.
 	UnfinishedRestores func(ctx context.Context, namespace, cluster string) ([]v1alpha1.EtcdRestore, error)
 }
@@ -104,6 +106,9 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: plan.JobName(restore.Name, undo)}, restore.UID, true)
 		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
 		j.Outdated = o.source.EtcdBackup != nil && j.Hash != "" && j.Message != "" && j.Hash != o.agent(restore, undo).Hash()
+		if j.Address != "" && r.Progress != nil {
+			j.Progress, _ = r.Progress(ctx, j.Address) // A restore does not depend on it.
+		}
 		return j, err
 	}
 	if o.Restore, err = read(false); err == nil && (o.RollBack || o.Recorded.Phase == v1alpha1.RestorePhaseRolledBack) {

@@ -4,6 +4,7 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -15,6 +16,10 @@ import (
 
 // keysRecheck is when a restore of keys looks again at what no event reports, such as a missing Secret.
 const keysRecheck = 10 * time.Second
+
+// progressInterval is the time between two updates of the progress. Each write of the status triggers a reconcile,
+// which would otherwise find a new count to write.
+const progressInterval = 3 * time.Second
 
 // Observation is the state of an EtcdRestore with spec.keys.
 type Observation struct {
@@ -74,7 +79,7 @@ func Decide(o Observation) Decision {
 		o.write(&d)
 	}
 	if !d.Report.Phase.Finished() {
-		d.RequeueAfter = keysRecheck
+		d.RequeueAfter = cmp.Or(d.RequeueAfter, keysRecheck)
 	}
 	ready := d.Report.Condition()
 	if d.Report.Phase == v1alpha1.RestorePhaseRolledBack {
@@ -135,6 +140,8 @@ func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.Restor
 		step, problem = StartJob, o.Rejected
 	case agent.Outdated && !agent.Running:
 		step = cleanUpKeys(agent)
+	case agent.Running:
+		message, d.RequeueAfter = o.withProgress(d, agent.Progress, message), progressInterval
 	}
 	if problem != "" {
 		if message += ": " + problem; o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
@@ -146,6 +153,21 @@ func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.Restor
 	}
 	o.report(d, phase, reason, message)
 	return step
+}
+
+// withProgress appends the count of keys to a message. It repeats the recorded count unless a new one is known and due.
+func (o Observation) withProgress(d *Decision, progress task.Progress, message string) string {
+	const suffix = " keys written)"
+	recorded := message
+	if before, _, found := strings.Cut(o.Recorded.Condition().Message, suffix); found && strings.HasPrefix(before, message) {
+		recorded = before + suffix
+	}
+	current := fmt.Sprintf("%s (%d of %d%s", message, progress.Read, progress.Total, suffix)
+	if progress.Total == 0 || current == recorded || o.Now.Sub(reporting.TimeOf(o.Recorded.ProgressedAt)) < progressInterval {
+		return recorded
+	}
+	d.Report.ProgressedAt = reporting.TimeTo(o.Now)
+	return current
 }
 
 func cleanUpKeys(job reporting.Job) JobStep {

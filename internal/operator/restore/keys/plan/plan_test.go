@@ -2,6 +2,9 @@ package plan_test
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -53,6 +56,36 @@ func TestDecide(t *testing.T) {
 		}
 		if got := fmt.Sprintf("%s %s: %s, %s; %s", d.Report.Phase, d.Report.Condition().Reason, steps[d.Restore], steps[d.Undo], readiness); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestDecide_ReportsProgressWithFewStatusWrites(t *testing.T) {
+	for _, rollBack := range []bool{false, true} {
+		start := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+		o := plan.Observation{RollBack: rollBack}
+		o.Recorded = restoreplan.Report{Phase: v1alpha1.RestorePhaseWriting, ClusterID: "c1", StartedAt: reporting.TimeTo(start)}
+		agent, message := &o.Restore, "Restoring keys while the cluster stays available"
+		if rollBack {
+			agent, message = &o.Undo, "Undoing the writes of the restore"
+		}
+		var written []string
+		for tick := range int64(90) {
+			o.Now, *agent = start.Add(time.Duration(tick)*time.Second/10), reporting.Job{Exists: true, Running: true}
+			if tick%2 == 0 { // Every other query fails.
+				agent.Progress = task.Progress{Read: tick, Total: 90}
+			}
+			d := plan.Decide(o)
+			if !reflect.DeepEqual(d.Report, o.Recorded) {
+				written = append(written, strings.TrimPrefix(d.Report.Condition().Message, message))
+			}
+			if o.Recorded = d.Report; d.RequeueAfter != 3*time.Second {
+				t.Fatalf("the next query is after %s", d.RequeueAfter)
+			}
+		}
+		want := []string{" (0 of 90 keys written)", " (30 of 90 keys written)", " (60 of 90 keys written)"}
+		if !slices.Equal(written, want) {
+			t.Errorf("rollback %t: wrote %q, want %q", rollBack, written, want)
 		}
 	}
 }
