@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"runtime/debug"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/objects"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/past"
@@ -19,51 +20,46 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+// streamingMemory is the heap at which a query that streams its answer collects garbage more often.
+const streamingMemory = 64 << 20
+
 // Query answers the [task.Query] in its input. The task says where the cluster and its store are. A failed query is reported in the output.
 func (a Agent) Query(ctx context.Context, t task.Task, input io.Reader) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	var query task.Query
-	var result past.Answer
+	var unsent error
+	buffered := bufio.NewWriterSize(a.Output, 64<<10)
+	send := func(reply task.Reply) {
+		if unsent = cmp.Or(unsent, task.WriteReply(buffered, reply, query.Packed)); unsent != nil {
+			cancel()
+		}
+	}
 	_, err := survive(t.Kind, func() (_ task.Result, err error) {
 		if err = json.NewDecoder(input).Decode(&query); err == nil {
-			result, err = a.query(ctx, t, query)
+			err = a.query(ctx, t, query, send)
 		}
 		return task.Result{}, err
 	})
-	buffered := bufio.NewWriterSize(a.Output, 64<<10)
-	lines := json.NewEncoder(buffered)
 	if err != nil {
-		return errors.Join(lines.Encode(task.Reply{Problem: errtext.Line(err)}), buffered.Flush())
+		send(task.Reply{Problem: errtext.Line(err)})
+	} else {
+		send(task.Reply{End: true})
 	}
-	for _, note := range result.Notes {
-		err = errors.Join(err, lines.Encode(task.Reply{Note: note}))
-	}
-	if result.Usage != nil {
-		err = errors.Join(err, lines.Encode(task.Reply{Usage: result.Usage}))
-	}
-	for _, burst := range result.Bursts {
-		err = errors.Join(err, lines.Encode(task.Reply{Burst: &burst}))
-	}
-	for _, gap := range result.Gaps {
-		err = errors.Join(err, lines.Encode(task.Reply{Gap: &gap}))
-	}
-	for i := 0; i < len(result.Changes) && err == nil; i++ {
-		err = lines.Encode(task.Reply{Change: &result.Changes[i]})
-	}
-	return errors.Join(err, lines.Encode(task.Reply{End: true}), buffered.Flush())
+	return cmp.Or(unsent, buffered.Flush())
 }
 
-func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (past.Answer, error) {
-	var notes []string
+func (a Agent) query(ctx context.Context, t task.Task, query task.Query, send past.Send) error {
 	sources, err := a.storedSources(t)
 	if err != nil {
-		return past.Answer{}, err
+		return err
 	}
 	defer sources.LiveCopy.Close()
 	if t.Cluster.UID == "" {
 		if sources.Cluster, err = latestCluster(ctx, sources); err != nil {
-			return past.Answer{}, err
+			return err
 		}
-		notes = append(notes, "Read the cluster "+sources.Cluster.Folder())
+		send(task.Reply{Note: "Read the cluster " + sources.Cluster.Folder()})
 	}
 	if len(t.Members) > 0 {
 		_, sources.Live, err = a.members(t).choose(ctx)
@@ -71,26 +67,28 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query) (past.A
 		case err == nil:
 			defer func() { _ = sources.Live.Close() }()
 		case sources.Store == nil || query.Kind == task.Preview || query.Kind == task.PreviewRollback || query.Kind == task.MeasureUsage:
-			return past.Answer{}, err
+			return err
 		default:
-			notes = append(notes, "Read only the store, because the cluster is unreachable: "+errtext.Line(err))
+			send(task.Reply{Note: "Read only the store, because the cluster is unreachable: " + errtext.Line(err)})
 		}
 	}
-	read := answer
-	if query.Object != nil {
-		read = answerForObject
+	if query.Kind == task.Get || query.Kind == task.Diff || query.Kind == task.History {
+		defer debug.SetMemoryLimit(debug.SetMemoryLimit(streamingMemory))
+		defer debug.SetGCPercent(debug.SetGCPercent(400))
+		sources = sources.ListingOnce()
 	}
-	result, err := read(ctx, sources, t, query)
-	result.Notes = append(notes, result.Notes...)
-	return result, err
+	if query.Object != nil {
+		return answerForObject(ctx, sources, t, query, send)
+	}
+	return answer(ctx, sources, t, query, send)
 }
 
 // answerForObject adds the keys of a Kubernetes object to the query.
-func answerForObject(ctx context.Context, sources past.Sources, t task.Task, query task.Query) (result past.Answer, err error) {
+func answerForObject(ctx context.Context, sources past.Sources, t task.Task, query task.Query, send past.Send) error {
 	reader := objects.Reader{Sources: sources}
 	location, unknown := reader.Locate(ctx, *query.Object)
 	if unknown != nil && (len(query.Selector.Keys) == 0 || !errors.Is(unknown, objects.ErrNoControlPlane)) {
-		return past.Answer{}, unknown
+		return unknown
 	}
 	query.Selector.Keys = append(query.Selector.Keys, location.Keys...)
 	notes := []string{fmt.Sprintf("Looked for %s under %s/, in namespace %s unless it is cluster-scoped", query.Object, location.Prefix, cmp.Or(query.Object.Namespace, "default"))}
@@ -99,23 +97,32 @@ func answerForObject(ctx context.Context, sources past.Sources, t task.Task, que
 	} else if query.Kind == task.History && objects.IsNamespace(*query.Object) {
 		notes = append(notes, "This lists only the Namespace itself. For the objects in it, see "+kubectl.Help("diff"))
 	}
+	past.Answer{Notes: notes}.Send(send)
 	if unknown == nil && query.Kind == task.Diff {
-		result, err = reader.DiffObject(ctx, query, location)
-	} else {
-		result, err = answer(ctx, sources, t, query)
+		return reader.DiffObject(ctx, query, location, send)
 	}
-	result.Notes = append(notes, result.Notes...)
-	return result, err
+	return answer(ctx, sources, t, query, send)
 }
 
-func answer(ctx context.Context, sources past.Sources, t task.Task, query task.Query) (past.Answer, error) {
+func answer(ctx context.Context, sources past.Sources, t task.Task, query task.Query, send past.Send) error {
 	switch query.Kind {
 	case task.History:
-		return sources.History(ctx, query)
+		return sources.SendHistory(ctx, query, send)
 	case task.Get:
-		return sources.Get(ctx, query)
+		return sources.Get(ctx, query, send)
 	case task.Diff:
-		return sources.Diff(ctx, query)
+		return sources.Diff(ctx, query, send)
+	default:
+		result, err := answerInMemory(ctx, sources, t, query)
+		if err == nil {
+			result.Send(send)
+		}
+		return err
+	}
+}
+
+func answerInMemory(ctx context.Context, sources past.Sources, t task.Task, query task.Query) (past.Answer, error) {
+	switch query.Kind {
 	case task.MeasureUsage:
 		return measureUsage(ctx, sources, query)
 	case task.Preview:

@@ -17,6 +17,9 @@ var escapedByte = regexp.MustCompile(`\\x([0189a-f][0-9a-f]|5c|7f)`)
 
 // EscapeKey returns a key as one line of printable text, which [UnescapeKey] reverses.
 func EscapeKey(key string) string {
+	if !strings.ContainsFunc(key, func(r rune) bool { return r < ' ' || r > '~' || r == '\\' }) {
+		return key
+	}
 	key = escapedByte.ReplaceAllString(key, `\x5cx$1`)
 	var text strings.Builder
 	for key != "" {

@@ -90,9 +90,13 @@ type Query struct {
 	Depth int `json:"depth,omitempty"`
 	// Values includes the values in a history.
 	Values bool `json:"values,omitempty"`
+	// Details requests the second part of a history with values; see [Reply].
+	Details bool `json:"details,omitempty"`
+	// Packed requests the changes in binary form, which takes a fraction of the CPU time of JSON.
+	Packed bool `json:"packed,omitempty"`
 }
 
-// Reply is one line of the answer to a [Query]. One of its fields is set.
+// Reply is one line of the answer to a [Query]. One of its fields is set. Notes and gaps precede the changes.
 type Reply struct {
 	// Note tells the user where the data comes from, or what is missing.
 	Note   string  `json:"note,omitempty"`
@@ -100,6 +104,10 @@ type Reply struct {
 	Gap    *Gap    `json:"gap,omitempty"`
 	Usage  *Usage  `json:"usage,omitempty"`
 	Burst  *Burst  `json:"burst,omitempty"`
+	// Managers precedes the changes of a history if any of them has a manager.
+	Managers bool `json:"managers,omitempty"`
+	// Details ends the changes of a history. Those that can be shown as a diff follow again, each with its previous value.
+	Details bool `json:"details,omitempty"`
 	// Problem and End are the last line of a query that has failed or succeeded.
 	Problem string `json:"problem,omitempty"`
 	End     bool   `json:"end,omitempty"`

@@ -200,24 +200,12 @@ func (p *pastFlags) run(command *cobra.Command, access *cli.Access, args []strin
 	if p.identity != "" {
 		agent.IdentitySecrets = []string{p.identity}
 	}
-	result, err := runQuery(ctx, k, agent, p.query)
-	result.notes, result.renderer = append(notes, result.notes...), p.renderer
-	if object := result.object(p.query); err == nil && p.format != "" && object != nil {
-		result.printNotes(command.ErrOrStderr())
-		return p.format.Print(command.OutOrStdout(), object)
-	} else if err == nil && p.format != "" {
-		return p.format.Print(command.OutOrStdout(), result.document(p.query))
+	p.query.Details = p.query.Kind == task.History && p.query.Values && p.format == ""
+	stream := &pastStream{
+		answer: answer{renderer: p.renderer}, query: p.query, format: p.format, own: notes,
+		out: command.OutOrStdout(), errOut: command.ErrOrStderr(),
 	}
-	result.printNotes(command.ErrOrStderr())
-	if err != nil {
-		return err
-	}
-	if err := result.print(command.OutOrStdout(), p.query); err != nil || p.query.Kind != task.History || len(result.changes) == 0 {
-		return err
-	}
-	fmt.Fprintf(command.ErrOrStderr(), "A time or a revision includes its change. For the state before the last change, use --revision %d\n",
-		result.changes[len(result.changes)-1].Revision-1)
-	return nil
+	return stream.finish(streamQuery(ctx, k, agent, p.query, stream.add))
 }
 
 // agent returns an agent that reaches the store in --store, or the cluster and its store, or the store of a deleted cluster's latest EtcdBackup.

@@ -24,13 +24,21 @@ func escape(data []byte) string { return escapeExcept(data, "") }
 // escapeText keeps line breaks and tabs.
 func escapeText(data []byte) string { return escapeExcept(data, "\n\t") }
 
+const hexDigits = "0123456789abcdef"
+
 func escapeExcept(data []byte, kept string) string {
 	var text strings.Builder
+	text.Grow(len(data))
 	for len(data) > 0 {
+		if plain := printablePrefix(data); plain > 0 {
+			text.Write(data[:plain])
+			data = data[plain:]
+			continue
+		}
 		r, size := utf8.DecodeRune(data)
 		switch {
 		case r == utf8.RuneError && size == 1:
-			fmt.Fprintf(&text, `\x%02x`, data[0])
+			text.Write([]byte{'\\', 'x', hexDigits[data[0]>>4], hexDigits[data[0]&15]})
 		case unicode.IsPrint(r) || strings.ContainsRune(kept, r):
 			text.WriteRune(r)
 		default:
@@ -39,6 +47,16 @@ func escapeExcept(data []byte, kept string) string {
 		data = data[size:]
 	}
 	return text.String()
+}
+
+// printablePrefix returns how many bytes at the start are printable ASCII.
+func printablePrefix(data []byte) int {
+	for i, b := range data {
+		if b < ' ' || b > '~' {
+			return i
+		}
+	}
+	return len(data)
 }
 
 func (a answer) printNotes(to io.Writer) {
@@ -75,7 +93,7 @@ func (a answer) print(to io.Writer, query task.Query) error {
 	if query.Kind == task.History {
 		return a.printHistory(to, query.Values)
 	}
-	out := bufio.NewWriter(to)
+	out := bufio.NewWriterSize(to, 64<<10)
 	for _, c := range a.changes {
 		key := task.EscapeKey(cmp.Or(c.Object, string(c.Key)))
 		switch kubernetes := isKubernetes(c.Value) || isKubernetes(c.Previous); {
@@ -133,11 +151,13 @@ func (a answer) printHistory(to io.Writer, values bool) error {
 	if values {
 		columns = "VALUE"
 	}
-	managed := slices.ContainsFunc(a.changes, func(c task.Change) bool { return c.Manager != "" })
+	managed := a.managed || slices.ContainsFunc(a.changes, func(c task.Change) bool { return c.Manager != "" })
 	if managed {
 		columns += "\tMANAGER"
 	}
-	fmt.Fprintln(out, "TIME\tREVISION\tCHANGE\tKEY\t"+columns)
+	if !a.continued {
+		fmt.Fprintln(out, "TIME\tREVISION\tCHANGE\tKEY\t"+columns)
+	}
 	for _, c := range a.changes {
 		when, value := describePeriod(c.After, c.Before, "unknown"), strconv.Itoa(c.Size)
 		if !c.Time.IsZero() {
@@ -159,30 +179,25 @@ func (a answer) printHistory(to io.Writer, values bool) error {
 	if err := out.Flush(); err != nil {
 		return err
 	}
-	a.printDiffs(buffered)
 	return buffered.Flush()
 }
 
 // printDiffs prints how each Kubernetes object changed, and what the first change of any other key has overwritten.
-func (a answer) printDiffs(to io.Writer) {
-	previous := map[string][]byte{}
+func (a answer) printDiffs(out io.Writer) error {
+	to := bufio.NewWriter(out)
 	for _, c := range a.changes {
-		was, known := previous[string(c.Key)]
-		if !known {
-			was = c.Previous
-		}
 		heading := fmt.Sprintf("\nRevision %d: %s %s\n", c.Revision, c.Kind, task.EscapeKey(string(c.Key)))
 		switch {
-		case isKubernetes(c.Value) && c.Kind == task.Update && was == nil:
+		case isKubernetes(c.Value) && c.Kind == task.Update && c.Previous == nil:
 			_, text := a.pair(nil, c.Value)
 			fmt.Fprint(to, heading, "# The previous version is unknown. This is the new one.\n", text)
 		case isKubernetes(c.Value), isKubernetes(c.Previous):
-			fmt.Fprint(to, heading, a.diff(was, c.Value))
+			fmt.Fprint(to, heading, a.diff(c.Previous, c.Value))
 		case c.Previous != nil:
 			fmt.Fprint(to, heading)
 			printLines(to, "  - ", c.Previous)
 			printLines(to, "  + ", c.Value)
 		}
-		previous[string(c.Key)] = c.Value
 	}
+	return to.Flush()
 }

@@ -1,8 +1,8 @@
 package protect
 
 import (
+	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -19,39 +19,62 @@ type answer struct {
 	gaps    []task.Gap
 	usage   *task.Usage
 	bursts  []task.Burst
+	// managed and details are set by the replies Managers and Details. continued is set if earlier changes were printed.
+	managed, details, continued bool
 	renderer
 }
 
-// runQuery runs a query in a temporary pod.
+// runQuery runs a query in a temporary pod, and returns the whole answer.
 func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Query) (result answer, err error) {
-	err = execAgent(ctx, k, agent, "query", query, func(output io.Reader) (err error) {
-		result, err = parseReplies(output)
-		return err
+	err = streamQuery(ctx, k, agent, query, func(reply task.Reply) error {
+		result.collect(reply)
+		return nil
 	})
-	return result, err
+	if err != nil {
+		return answer{}, err
+	}
+	return result, nil
 }
 
-// parseReplies reads the output of a query, which must be complete.
-func parseReplies(output io.Reader) (result answer, err error) {
-	for replies := json.NewDecoder(output); ; {
-		var reply task.Reply
-		switch err := replies.Decode(&reply); {
+// streamQuery runs a query in a temporary pod, and visits the replies as they arrive.
+func streamQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Query, visit func(task.Reply) error) error {
+	query.Packed = true
+	return execAgent(ctx, k, agent, "query", query, func(output io.Reader) error { return readReplies(output, visit) })
+}
+
+// readReplies reads the output of a query, which must be complete.
+func readReplies(output io.Reader, visit func(task.Reply) error) error {
+	for replies := bufio.NewReaderSize(output, 64<<10); ; {
+		switch reply, err := task.ReadReply(replies); {
 		case err != nil:
-			return answer{}, fmt.Errorf("the agent's answer is incomplete: %w; retry", err)
+			return fmt.Errorf("the agent's answer is incomplete: %w; retry", err)
 		case reply.Problem != "":
-			return answer{}, errors.New(escapeText([]byte(reply.Problem)))
+			return errors.New(escapeText([]byte(reply.Problem)))
 		case reply.End:
-			return result, nil
-		case reply.Usage != nil:
-			result.usage = reply.Usage
-		case reply.Burst != nil:
-			result.bursts = append(result.bursts, *reply.Burst)
-		case reply.Gap != nil:
-			result.gaps = append(result.gaps, *reply.Gap)
-		case reply.Change != nil:
-			result.changes = append(result.changes, *reply.Change)
+			return nil
 		default:
-			result.notes = append(result.notes, reply.Note)
+			if err := visit(reply); err != nil {
+				return err
+			}
 		}
+	}
+}
+
+func (a *answer) collect(reply task.Reply) {
+	switch {
+	case reply.Change != nil:
+		a.changes = append(a.changes, *reply.Change)
+	case reply.Usage != nil:
+		a.usage = reply.Usage
+	case reply.Burst != nil:
+		a.bursts = append(a.bursts, *reply.Burst)
+	case reply.Gap != nil:
+		a.gaps = append(a.gaps, *reply.Gap)
+	case reply.Managers:
+		a.managed = true
+	case reply.Details:
+		a.details = true
+	default:
+		a.notes = append(a.notes, reply.Note)
 	}
 }

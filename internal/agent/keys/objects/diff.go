@@ -20,19 +20,22 @@ func IsNamespace(object task.Object) bool {
 }
 
 // DiffObject compares the object of a query, whose selector has its keys. A Namespace is compared with the objects in it.
-func (s Reader) DiffObject(ctx context.Context, query task.Query, location Location) (past.Answer, error) {
+func (s Reader) DiffObject(ctx context.Context, query task.Query, location Location, send past.Send) error {
 	scope := past.Scope{Selector: query.Selector}
+	var notes []string
 	if IsNamespace(*query.Object) {
 		scope = controlPlane(location.Prefix).withContents(query.Selector, query.Object.Name)
+		notes = []string{"Compared the Namespace and the objects in it, except for Events"}
 	}
-	answer, existed, err := s.Compare(ctx, scope, query.From, query.To)
-	if err == nil && !existed && len(answer.Gaps) == 0 {
+	gaps := false
+	existed, err := s.Compare(ctx, scope, query, func(reply task.Reply) {
+		gaps = gaps || reply.Gap != nil
+		send(reply)
+	}, notes...)
+	if err == nil && !existed && !gaps {
 		err = fmt.Errorf("%s existed at neither point, so nothing was compared; check its name and --in", query.Object)
 	}
-	if IsNamespace(*query.Object) {
-		answer.Notes = append(answer.Notes, "Compared the Namespace and the objects in it, except for Events")
-	}
-	return answer, err
+	return err
 }
 
 // withContents adds the objects in a namespace to a selection, except for Events.

@@ -1,17 +1,11 @@
 package past
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"maps"
 	"math"
-	"slices"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
@@ -29,6 +23,25 @@ type Answer struct {
 	Bursts []task.Burst
 }
 
+// Send sends the whole answer.
+func (a Answer) Send(send Send) {
+	for _, note := range a.Notes {
+		send(task.Reply{Note: note})
+	}
+	if a.Usage != nil {
+		send(task.Reply{Usage: a.Usage})
+	}
+	for _, burst := range a.Bursts {
+		send(task.Reply{Burst: &burst})
+	}
+	for _, gap := range a.Gaps {
+		send(task.Reply{Gap: &gap})
+	}
+	for i := range a.Changes {
+		send(task.Reply{Change: &a.Changes[i]})
+	}
+}
+
 // HistoryReader reads the changes of the selected keys from sources that may overlap.
 type HistoryReader struct {
 	Sources
@@ -40,67 +53,6 @@ type HistoryReader struct {
 	Visit func(etcdID string, row snapshot.Row, when task.Change)
 	// Unknown has the revisions of the gaps.
 	Unknown []Hole
-}
-
-type changeID struct {
-	etcdID, key string
-	revision    int64
-}
-
-// version is a change with what identifies its field manager.
-type version struct {
-	task.Change
-	number   int64
-	managers []metav1.ManagedFieldsEntry
-}
-
-// History lists the changes of the selected keys in the order of their revisions. Only the archive has times. The live cluster and then the backups
-// supply the revisions that it lacks, and the rest is reported as gaps.
-func (s Sources) History(ctx context.Context, query task.Query) (Answer, error) {
-	changes := map[changeID]version{}
-	h := &HistoryReader{Sources: s, Query: query, Visit: func(etcdID string, row snapshot.Row, when task.Change) {
-		if id := (changeID{etcdID, string(row.KV.Key), row.Revision}); changes[id].Revision == 0 {
-			changes[id] = versionOf(row, when, query.Values)
-		}
-	}}
-	if err := h.Read(ctx); err != nil {
-		return Answer{}, err
-	}
-	versions := slices.SortedFunc(maps.Values(changes), func(a, b version) int {
-		return cmp.Or(cmp.Compare(a.Revision, b.Revision), bytes.Compare(a.Key, b.Key))
-	})
-	if query.Values {
-		if err := s.addOverwritten(ctx, versions); err != nil {
-			return Answer{}, err
-		}
-	}
-	h.Changes = withManagers(versions)
-	return h.Answer, nil
-}
-
-// addOverwritten sets the previous value in the first change of each key, if a source still has it.
-func (s Sources) addOverwritten(ctx context.Context, versions []version) error {
-	firsts, seen := map[string]int{}, map[string]bool{}
-	var selector task.Selector
-	for i, v := range versions {
-		if key := string(v.Key); !seen[key] && v.Kind != task.Create {
-			firsts[key], selector.Keys = i, append(selector.Keys, key)
-		}
-		seen[string(v.Key)] = true
-	}
-	if len(firsts) == 0 {
-		return nil
-	}
-	before, err := s.At(ctx, ScopeOfKeys(selector.Keys), task.Point{Revision: versions[firsts[selector.Keys[0]]].Revision - 1})
-	if errors.Is(err, ErrUnavailable) {
-		return nil
-	}
-	for key, was := range before.Keys {
-		if v := &versions[firsts[key]]; v.Kind == task.Remove || was.Version == v.number-1 {
-			v.Previous = was.Bytes
-		}
-	}
-	return err
 }
 
 // Read visits the changes in all sources.
@@ -143,19 +95,6 @@ func (h *HistoryReader) add(etcdID string, row snapshot.Row, when task.Change) {
 
 func (h *HistoryReader) addGap(unknown Hole) {
 	h.Gaps, h.Unknown = append(h.Gaps, unknown.Gap()), append(h.Unknown, unknown)
-}
-
-func versionOf(row snapshot.Row, change task.Change, withValue bool) version {
-	change.Kind, change.Key, change.Revision, change.Size, change.Lease = task.Update, bytes.Clone(row.KV.Key), row.Revision, len(row.KV.Value), row.KV.Lease
-	if row.Deleted {
-		change.Kind = task.Remove
-	} else if row.KV.Version == 1 {
-		change.Kind = task.Create
-	}
-	if withValue {
-		change.Value = bytes.Clone(row.KV.Value)
-	}
-	return version{Change: change, number: row.KV.Version, managers: managersOf(row.KV.Value)}
 }
 
 // roundUp rounds to the precision in which times are shown, so that the state at a shown time includes its change.

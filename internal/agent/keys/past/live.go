@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -52,10 +53,11 @@ func rangesOf(selector task.Selector) (ranges []stream.Range) {
 	for _, prefix := range selector.Prefixes {
 		ranges = append(ranges, stream.Range{Start: max(prefix, "\x00"), End: clientv3.GetPrefixRangeEnd(prefix)})
 	}
+	slices.SortFunc(ranges, func(a, b stream.Range) int { return cmp.Compare(a.Start, b.Start) })
 	return ranges
 }
 
-// ScanLive visits the keys of a scope at a revision, or with 0 as they are when each is read.
+// ScanLive visits the keys of a scope in their order, at a revision, or with 0 as they are when each is read.
 func ScanLive(ctx context.Context, etcd *clientv3.Client, scope Scope, revision int64, visit func(*mvccpb.KeyValue)) error {
 	var consistency []clientv3.OpOption
 	for _, r := range rangesOf(scope.Selector) {

@@ -22,26 +22,19 @@ func managersOf(value []byte) []metav1.ManagedFieldsEntry {
 	return object.ManagedFields
 }
 
-// withManagers names the field manager of each change for which the managed fields prove one. They do not record who deletes an object, or who
+// manager returns the field manager of a change if the managed fields prove one. They do not record who deletes an object, or who
 // only removes fields.
-func withManagers(versions []version) []task.Change {
-	changes, last := make([]task.Change, 0, len(versions)), map[string]version{}
-	for _, v := range versions {
-		previous := last[string(v.Key)]
-		var names []string
-		for _, entry := range v.managers {
-			if v.wroteWith(entry, previous) {
-				names = append(names, entry.Manager)
-			}
-		}
-		if slices.Sort(names); len(slices.Compact(names)) == 1 {
-			v.Manager = strings.ToValidUTF8(names[0], "")
-		}
-		if changes = append(changes, v.Change); len(v.managers) > 0 || previous.number > 0 {
-			last[string(v.Key)] = v
+func (v version) manager(previous version) string {
+	var names []string
+	for _, entry := range v.managers {
+		if v.wroteWith(entry, previous) {
+			names = append(names, entry.Manager)
 		}
 	}
-	return changes
+	if slices.Sort(names); len(slices.Compact(names)) != 1 {
+		return ""
+	}
+	return strings.ToValidUTF8(names[0], "")
 }
 
 // wroteWith reports whether a manager's entry belongs to this change: it differs from the previous version, or has the time of the change.

@@ -3,6 +3,7 @@ package past
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,7 +18,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
@@ -101,101 +101,115 @@ type State struct {
 	Gaps []task.Gap
 }
 
-func (s State) apply(scope Scope, row snapshot.Row) {
-	switch {
-	case !scope.Matches(row.KV.Key):
-	case row.Deleted || !scope.keeps(row.KV):
-		delete(s.Keys, string(row.KV.Key))
-	default:
-		s.Keys[string(row.KV.Key)] = ValueOf(row.KV, row.Revision)
-	}
+// At reads the selected keys at a point into memory.
+func (s Sources) At(ctx context.Context, scope Scope, point task.Point) (state State, err error) {
+	err = retryCompacted(func() error {
+		at, err := s.locate(ctx, point)
+		if err != nil {
+			return err
+		}
+		keys := map[string]Value{}
+		err = s.read(ctx, scope, target{at, func(row snapshot.Row) {
+			if row.Deleted {
+				delete(keys, string(row.KV.Key))
+			} else {
+				keys[string(row.KV.Key)] = ValueOf(row.KV, row.Revision)
+			}
+		}})
+		state = State{Keys: keys, Revision: at.revision, Source: at.String(), Gaps: at.gaps}
+		return err
+	})
+	return state, err
 }
 
-// At reads the selected keys at a point. It prefers the live cluster, then the archive, then a backup.
-func (s Sources) At(ctx context.Context, scope Scope, point task.Point) (State, error) {
+// locate finds a point. It prefers the live cluster, then the archive, then a backup.
+func (s Sources) locate(ctx context.Context, point task.Point) (*origin, error) {
 	switch {
 	case point.Backup != "":
 		m, err := snapshot.Load(ctx, s.Store, s.Cluster, point.Backup)
 		if err != nil {
-			return State{}, err
+			return nil, err
 		}
-		return s.fromBackup(ctx, scope, m, 0)
+		return &origin{backup: &m}, nil
 	case !point.Time.IsZero():
-		return s.atTime(ctx, scope, point.Time)
+		return s.atTime(ctx, point.Time)
 	case s.Live != nil:
-		state, err := s.fromLive(ctx, scope, point.Revision)
+		found, err := s.fromLive(ctx, point.Revision)
 		if !isOutsideHistory(err) {
-			return state, err
+			return found, err
 		}
 		if s.Store == nil {
-			return State{}, fmt.Errorf("%w: revision %d: %w, and the cluster has no backup store", ErrUnavailable, point.Revision, err)
+			return nil, fmt.Errorf("%w: revision %d: %w, and the cluster has no backup store", ErrUnavailable, point.Revision, err)
 		}
 	}
-	return s.fromStore(ctx, scope, point.Revision)
+	return s.fromStore(ctx, point.Revision)
 }
 
 func isOutsideHistory(err error) bool {
 	return errors.Is(err, rpctypes.ErrCompacted) || errors.Is(err, rpctypes.ErrFutureRev)
 }
 
-// fromStore reads a revision, or with 0 the most recent data in the store.
-func (s Sources) fromStore(ctx context.Context, scope Scope, revision int64) (State, error) {
+// fromStore finds a revision, or with 0 the most recent data in the store.
+func (s Sources) fromStore(ctx context.Context, revision int64) (*origin, error) {
 	backups, err := s.backups(ctx)
 	if err != nil {
-		return State{}, err
+		return nil, err
 	}
 	recovery, unarchived := s.plan(ctx, archive.Target{Revision: revision})
 	if unarchived != nil && !errors.Is(unarchived, archive.ErrUnrecoverable) {
-		return State{}, unarchived
+		return nil, unarchived
 	}
 	if n := len(backups); revision == 0 && n > 0 && (unarchived != nil || backups[n-1].State.Revision > recovery.Last) {
-		return s.fromBackup(ctx, scope, backups[n-1], 0)
+		return &origin{backup: &backups[n-1]}, nil
 	}
 	if unarchived == nil {
-		return s.fromArchive(ctx, scope, recovery)
+		return s.fromArchive(ctx, recovery)
 	}
 	// A backup also has the history since its last compaction.
 	if i := slices.IndexFunc(backups, func(m snapshot.Manifest) bool { return m.State.Revision >= revision }); i >= 0 {
-		return s.fromBackup(ctx, scope, backups[i], revision)
+		return &origin{revision: revision, backup: &backups[i]}, nil
 	}
-	return State{}, fmt.Errorf("%w: %w", ErrUnavailable, unarchived)
+	return nil, fmt.Errorf("%w: %w", ErrUnavailable, unarchived)
 }
 
-func (s Sources) atTime(ctx context.Context, scope Scope, at time.Time) (State, error) {
+func (s Sources) atTime(ctx context.Context, at time.Time) (*origin, error) {
 	if s.Store == nil {
-		return State{}, fmt.Errorf("%w: etcd does not record times, and the cluster has no backup store; specify a revision", ErrUnavailable)
+		return nil, fmt.Errorf("%w: etcd does not record times, and the cluster has no backup store; specify a revision", ErrUnavailable)
 	}
 	if revision, err := s.awaitArchive(ctx, at); err != nil {
-		return State{}, err
+		return nil, err
 	} else if revision > 0 {
-		return s.At(ctx, scope, task.Point{Revision: revision})
+		return s.locate(ctx, task.Point{Revision: revision})
 	}
 	recovery, unarchived := s.plan(ctx, archive.Target{Time: at})
 	if recovery.Exact = s.Approximate; unarchived == nil {
-		state, err := s.fromArchive(ctx, scope, recovery)
+		found, err := s.fromArchive(ctx, recovery)
 		lag, lagged := errors.AsType[*archive.LagError](err)
 		if !lagged || !s.Approximate {
-			return state, err
+			return found, err
 		}
-		state, err = s.At(ctx, scope, task.Point{Revision: lag.Revision})
-		state.Gaps = []task.Gap{{From: lag.Since, Until: lag.Until, Cause: "the archiver lagged, so the times of these changes are unknown"}}
-		return state, err
+		found, err = s.locate(ctx, task.Point{Revision: lag.Revision})
+		if err != nil {
+			return nil, err
+		}
+		found.gaps = []task.Gap{{From: lag.Since, Until: lag.Until, Cause: "the archiver lagged, so the times of these changes are unknown"}}
+		return found, nil
 	}
 	if !errors.Is(unarchived, archive.ErrUnrecoverable) || !s.Approximate {
-		return State{}, unarchived
+		return nil, unarchived
 	}
-	return s.nearest(ctx, scope, at, unarchived)
+	return s.nearest(ctx, at, unarchived)
 }
 
-// nearest reads the last archived revision or backup before a time that is not archived.
-func (s Sources) nearest(ctx context.Context, scope Scope, at time.Time, unarchived error) (State, error) {
+// nearest finds the last archived revision or backup before a time that is not archived.
+func (s Sources) nearest(ctx context.Context, at time.Time, unarchived error) (*origin, error) {
 	backups, err := s.backups(ctx)
 	if err != nil {
-		return State{}, err
+		return nil, err
 	}
 	spans, err := archive.Spans(ctx, s.Store, s.Cluster)
 	if err != nil {
-		return State{}, err
+		return nil, err
 	}
 	var point task.Point
 	var known time.Time
@@ -210,12 +224,15 @@ func (s Sources) nearest(ctx context.Context, scope Scope, at time.Time, unarchi
 		}
 	}
 	if known.IsZero() {
-		return State{}, fmt.Errorf("%w: no backup is that old, and %w", ErrUnavailable, unarchived)
+		return nil, fmt.Errorf("%w: no backup is that old, and %w", ErrUnavailable, unarchived)
 	}
-	state, err := s.At(ctx, scope, point)
-	state.Source += fmt.Sprintf(", %s earlier, because the requested time is not archived", at.Sub(known).Round(time.Second))
-	state.Gaps = append(state.Gaps, task.Gap{From: known, Until: at, Cause: "that period is not archived"})
-	return state, err
+	found, err := s.locate(ctx, point)
+	if err != nil {
+		return nil, err
+	}
+	found.remark += fmt.Sprintf(", %s earlier, because the requested time is not archived", at.Sub(known).Round(time.Second))
+	found.gaps = append(found.gaps, task.Gap{From: known, Until: at, Cause: "that period is not archived"})
+	return found, nil
 }
 
 // A time that is at most recentLimit after the end of the archive is waited for, up to archiveWait. An idle archiver uploads once a minute.
@@ -243,6 +260,7 @@ func (s Sources) awaitArchive(ctx context.Context, at time.Time) (revision int64
 		if err := timeutil.Sleep(ctx, time.Second); err != nil {
 			return 0, err
 		}
+		s.forgetListing()
 	}
 	return 0, nil
 }
@@ -252,50 +270,19 @@ func (s Sources) plan(ctx context.Context, target archive.Target) (archive.Recov
 }
 
 // fromArchive finds the revision of a recovery. If the live cluster still has it, the base backup is not downloaded.
-func (s Sources) fromArchive(ctx context.Context, scope Scope, recovery archive.Recovery) (State, error) {
+func (s Sources) fromArchive(ctx context.Context, recovery archive.Recovery) (*origin, error) {
 	revision, err := recovery.Revision(ctx, s.Store, s.Identities)
 	if err != nil {
-		return State{}, err
+		return nil, err
 	}
 	if s.Live != nil {
 		if id, _, err := Position(ctx, s.Live); err == nil && id == recovery.Base.Cluster.EtcdID {
-			if state, err := s.fromLive(ctx, scope, revision); !isOutsideHistory(err) {
-				return state, err
+			if found, err := s.fromLive(ctx, revision); !isOutsideHistory(err) {
+				return found, err
 			}
 		}
 	}
-	state, inBase := State{Keys: map[string]Value{}, Revision: revision, Source: fmt.Sprintf("revision %d from the archive", revision)}, recovery.Base.State.Revision
-	_, err = snapshot.Scan(ctx, s.Store, recovery.Base, s.Identities, s.Scratch, func(row snapshot.Row) {
-		inBase = max(inBase, row.Revision)
-		state.apply(scope, row)
-	})
-	if err != nil {
-		return State{}, err
-	}
-	return state, recovery.Rows(ctx, s.Store, s.Identities, func(row snapshot.Row, _ archive.Timing) {
-		if row.Revision > inBase && row.Revision <= revision {
-			state.apply(scope, row)
-		}
-	})
-}
-
-// fromBackup reads a revision in the history of a backup, or with 0 all that it has.
-func (s Sources) fromBackup(ctx context.Context, scope Scope, m snapshot.Manifest, revision int64) (State, error) {
-	state, last := State{Keys: map[string]Value{}}, m.State.Revision
-	compacted, err := snapshot.Scan(ctx, s.Store, m, s.Identities, s.Scratch, func(row snapshot.Row) {
-		if revision == 0 || row.Revision <= revision {
-			last = max(last, row.Revision)
-			state.apply(scope, row)
-		}
-	})
-	if revision != 0 {
-		last = revision
-	}
-	if err == nil && last < compacted {
-		err = fmt.Errorf("%w: revision %d is not archived, and the next backup, %s, has only revisions %d to %d", ErrUnavailable, revision, m.Name, compacted, m.State.Revision)
-	}
-	state.Revision, state.Source = last, fmt.Sprintf("revision %d from the backup %s of %s", last, m.Name, human.Time(m.Ended))
-	return state, err
+	return &origin{revision: revision, recovery: &recovery}, nil
 }
 
 // backups lists the usable backups of the cluster, the oldest first.
@@ -311,15 +298,11 @@ func (s Sources) backups(ctx context.Context) ([]snapshot.Manifest, error) {
 	return usable, err
 }
 
-// fromLive reads a revision of the live cluster, or with 0 the present.
-func (s Sources) fromLive(ctx context.Context, scope Scope, revision int64) (state State, err error) {
-	if revision == 0 {
-		if _, revision, err = Position(ctx, s.Live); err != nil {
-			return State{}, err
-		}
+// fromLive checks that the live cluster has a revision, or with 0 finds the present one.
+func (s Sources) fromLive(ctx context.Context, revision int64) (*origin, error) {
+	response, err := Get(ctx, s.Live, "\x00", clientv3.WithCountOnly(), clientv3.WithRev(revision))
+	if err != nil {
+		return nil, err
 	}
-	state = State{Keys: map[string]Value{}, Revision: revision, Source: fmt.Sprintf("revision %d from the live cluster", revision)}
-	return state, ScanLive(ctx, s.Live, scope, revision, func(kv *mvccpb.KeyValue) {
-		state.Keys[string(kv.Key)] = ValueOf(kv, kv.ModRevision)
-	})
+	return &origin{revision: cmp.Or(revision, response.Header.Revision)}, nil
 }

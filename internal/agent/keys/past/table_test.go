@@ -1,0 +1,40 @@
+package past
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+func TestTable_SortsMoreThanItsMemory(t *testing.T) {
+	for name, test := range map[string]struct{ keepFirst, noScratch bool }{"last": {}, "first": {keepFirst: true}, "no scratch": {noScratch: true}} {
+		sources := Sources{Scratch: t.TempDir()}
+		if test.noScratch {
+			sources.Scratch = filepath.Join(sources.Scratch, "missing")
+		}
+		sorted, want, random := sources.newTable(), map[string][]byte{}, rand.New(rand.NewPCG(1, 2))
+		sorted.keepFirst = test.keepFirst
+		for i := range 10_000 {
+			key, value := fmt.Sprint(random.IntN(5000)), bytes.Repeat(fmt.Append(nil, i), i%7*400)
+			if _, exists := want[key]; !exists || !test.keepFirst {
+				want[key] = value
+			}
+			sorted.put(key, value)
+		}
+		var keys []string
+		err := sorted.each(t.Context(), func(key string, value []byte) error {
+			if keys = append(keys, key); !bytes.Equal(value, want[key]) {
+				return fmt.Errorf("the value of %s is wrong", key)
+			}
+			return nil
+		})
+		if err != nil || !slices.Equal(keys, slices.Sorted(maps.Keys(want))) || len(sorted.runs) < 3 || (sorted.written == 0) != test.noScratch {
+			t.Errorf("%s: got %d of %d keys from %d runs, with %d bytes on disk: %v", name, len(keys), len(want), len(sorted.runs), sorted.written, err)
+		}
+		sorted.close()
+	}
+}
