@@ -166,6 +166,9 @@ const (
 	ReasonContainerConfigError = "ContainerConfigError"
 	// etcd keeps exiting. The message has its last log lines. Common causes are a setting in `spec.config` and too little memory.
 	ReasonCrashLooping = "CrashLooping"
+	// etcd is healthy, but another container or a readiness gate keeps its pod out of the client Service. The member is not replaced. See
+	// docs/troubleshooting.md#a-sidecar-keeps-a-pod-from-being-ready.
+	ReasonPodNotReady = "PodNotReady"
 	// A member keeps receiving snapshots without catching up. Pause or reduce writes until it has. See docs/troubleshooting.md#a-member-keeps-receiving-snapshots.
 	ReasonSnapshotsRepeat = "SnapshotsRepeat"
 	// A member's disk is much slower than the others', or slow enough to cause leader elections. See docs/troubleshooting.md#a-disk-is-slow.

@@ -79,6 +79,7 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonMemberUnhealthy: {Class: ClassProcess, Severity: SeverityWarning},
 	v1alpha1.ReasonSourceUnhealthy: {Class: ClassProcess, Severity: SeverityWarning},
 	v1alpha1.ReasonSnapshotsRepeat: {Class: ClassProcess, Severity: SeverityWarning},
+	v1alpha1.ReasonPodNotReady:     {Class: ClassProcess, Severity: SeverityWarning},
 	v1alpha1.ReasonCrashLooping:    {Class: ClassProcess, Severity: SeverityWarning},
 
 	v1alpha1.ReasonClientServiceMissing: {Class: ClassNetwork, Severity: SeverityCritical, Remedy: "creates the Service again"},

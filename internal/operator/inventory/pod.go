@@ -57,6 +57,9 @@ func ObservePod(pod *corev1.Pod) state.Pod {
 			}
 			observed.Started = status.Started != nil && *status.Started
 			observed.Restarts = int(status.RestartCount)
+			if status.Ready && !observed.Ready && !observed.Deleting {
+				observed.Unready = whyUnready(pod)
+			}
 		}
 	}
 	return observed

@@ -350,6 +350,8 @@ type Pod struct {
 	LoadedAt time.Time
 	// Ready is what the kubelet says.
 	Ready bool
+	// Unready is why it is not ready although its etcd container is.
+	Unready Unready
 	// Node is the node that it is bound to.
 	Node string
 	// Zone is the zone label that Kubernetes copies from the node to the pod, by default from version 1.35.

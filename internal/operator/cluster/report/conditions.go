@@ -40,6 +40,7 @@ func quorumAvailable(v *state.View, r state.Report, p plan.Plan) reporting.Condi
 		}
 	case v.Etcd.List.Known:
 		c.Reason, c.Message = v1alpha1.ReasonNoReadyMember, "etcd has a quorum, but no pod is ready, so the client Service has no endpoints"
+		c.Message += firstUnreadyPod(v)
 	case v.MayServe():
 		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonNotAnswering
 		c.Message = withPartition(v, unresponsiveQuorum(v)) + cpuLimitHint(v)
@@ -144,6 +145,7 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	if len(why) == 0 {
 		add(stalledMembershipChange(v, p))
 	}
+	add(unreadyPods(v))
 	add(deferredQuota(v, p))
 	if len(why) > 0 {
 		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p) + cpuLimitHintFor(v, c.Reason)

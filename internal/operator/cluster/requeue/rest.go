@@ -104,7 +104,7 @@ func saysLike(s, before state.MemberStatus) bool {
 func restsFor(v *state.View, p plan.Plan, wrong bool) time.Duration {
 	stopped := p.FixedPhase == v1alpha1.PhaseHibernated && len(v.Etcd.Statuses) == 0
 	serves := p.FixedPhase == "" && v.Etcd.List.Known && v.Etcd.Agrees() && !v.Etcd.Doubtful && interval(v, p) == settled &&
-		!slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy })
+		!slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool { return !m.Healthy || m.Pod.Unready.Cause != "" })
 	switch {
 	case len(p.Actions) > 0, !p.Blocked.IsZero(), len(v.Etcd.Disconnected) > 0, wrong, !stopped && !serves:
 		return 0
