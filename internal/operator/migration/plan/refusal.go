@@ -3,6 +3,8 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"net"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -31,7 +33,9 @@ func Refusal(v *state.View) reporting.Problem {
 	if !v.Etcd.List.Known {
 		return refused("cannot read the member list of the source: " + cmp.Or(v.SourceError(), "it has no quorum, or the operator lacks the role root"))
 	}
-	for _, check := range []func(*state.View) string{checkSourceVersions, checkPeers, checkSpec, checkMembers, checkStatefulSet, checkAuth, checkQuota} {
+	for _, check := range []func(*state.View) string{
+		checkLocalPeerURLs, checkSourceVersions, checkPeers, checkSpec, checkMembers, checkStatefulSet, checkAuth, checkQuota,
+	} {
 		if why := check(v); why != "" {
 			return refused(why)
 		}
@@ -55,6 +59,22 @@ func refused(why string) reporting.Problem {
 		return reporting.Problem{}
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonMigrationRefused, Message: why}
+}
+
+// checkLocalPeerURLs refuses a peer URL that leads each new member to its own pod, as etcd's default does.
+func checkLocalPeerURLs(v *state.View) string {
+	for _, m := range v.Source {
+		location, err := url.Parse(m.Listed.PeerURL)
+		if err != nil {
+			continue
+		}
+		ip := net.ParseIP(location.Hostname())
+		if strings.EqualFold(location.Hostname(), "localhost") || ip.IsLoopback() || ip.IsUnspecified() {
+			return fmt.Sprintf("member %s of the source has the peer URL %s, which other pods cannot reach, so no member can join it: %s",
+				m.Name, m.Listed.PeerURL, UseMirror)
+		}
+	}
+	return ""
 }
 
 func checkSourceVersions(v *state.View) string {
@@ -151,7 +171,8 @@ func checkStatefulSet(v *state.View) string {
 	}
 	for _, m := range v.Source {
 		if !slices.Contains(set.Pods, m.Name) {
-			return fmt.Sprintf("member %s of the source is not a pod of StatefulSet %s in spec.migration.statefulSet", m.Name, set.Name)
+			return fmt.Sprintf("member %s of the source is not a pod of StatefulSet %s in spec.migration.statefulSet, "+
+				"judging by its name and its peer URL %s: name the StatefulSet that runs it, or %s", m.Name, set.Name, m.Listed.PeerURL, UseMirror)
 		}
 	}
 	return ""

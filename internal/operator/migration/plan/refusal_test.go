@@ -43,7 +43,17 @@ func TestRefusal_ChangesNothingAndNamesTheCause(t *testing.T) {
 			o.Migration.Checks.Peers, o.Migration.Settings.PeerTLS = []state.PeerProbe{{Fault: fault, Error: "the cause"}}, true
 		}
 	}
+	local := func(name, peerURL string) func(*observation) {
+		return func(o *observation) {
+			probe(state.PeerUnreachable)(o)
+			o.Etcd.List.Members[0].Source, o.Etcd.List.Members[0].PeerURL = name, peerURL
+		}
+	}
 	for words, change := range map[string]func(*observation){
+		"http://localhost:2380|mirror":         local("default", "http://localhost:2380"),
+		"http://127.0.0.1:2380|mirror":         local("old-0", "http://127.0.0.1:2380"),
+		"http://[::1]:2380|mirror":             local("old-0", "http://[::1]:2380"),
+		"http://0.0.0.0:2380|mirror":           local("old-0", "http://0.0.0.0:2380"),
 		"cannot read the member list|Secret a": func(o *observation) { o.Etcd, o.Migration.Error = state.Etcd{}, "Secret a does not exist" },
 		"3.4.37|3.5.3 or later|mirror":         func(o *observation) { o.Migration.Statuses[1].Version = "3.4.37" },
 		"3.5.2|mirror":                         func(o *observation) { o.Migration.Statuses[1].Version = "3.5.2" },
@@ -70,7 +80,7 @@ func TestRefusal_ChangesNothingAndNamesTheCause(t *testing.T) {
 		"alarm NOSPACE":                   func(o *observation) { o.Migration.Statuses[2].Alarms = []string{"NOSPACE"} },
 		"StatefulSet old|does not exist":  func(o *observation) { o.Migration.StatefulSet.Exists = false },
 		"Etcd main|stop its operator":     func(o *observation) { o.Migration.StatefulSet.Controller = "Etcd main" },
-		"old-2|not a pod":                 func(o *observation) { o.Migration.StatefulSet.Pods = o.Migration.StatefulSet.Pods[:2] },
+		"not a pod|http://old-2|mirror":   func(o *observation) { o.Migration.StatefulSet.Pods = o.Migration.StatefulSet.Pods[:2] },
 		"role root: permission denied":    func(o *observation) { o.Migration.Checks.Auth.Error = "permission denied" },
 		"auth.mode to Enabled":            func(o *observation) { o.Migration.Checks.Auth.Enabled = true },
 		"does not have its root password": func(o *observation) { o.Migration.Checks.Auth.Enabled, o.Auth.Wanted = true, true },
