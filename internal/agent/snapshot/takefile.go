@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -123,10 +124,27 @@ func fetchSnapshot(ctx context.Context, s objectstore.Store, name, to string) (w
 		return false, nil
 	case err != nil && download.err != nil:
 		return false, download.err
+	case errors.Is(err, errTrailer) && lacksHeader(to):
+		return false, errFormat
 	case err != nil:
 		return false, fmt.Errorf("%w: %w", ErrFile, err)
 	}
 	return true, file.Truncate(snapshot.size - checksumSize)
+}
+
+// errFormat is for a file that may be intact, but is in an unsupported format or is no snapshot at all.
+var errFormat = fmt.Errorf("%w: it has no bbolt header, so it is not an etcd snapshot in a supported format: "+
+	"plain or in a tar archive, and optionally compressed once with gzip, zstd or zip", ErrFile)
+
+// lacksHeader reports whether a file does not start like a bbolt database. It only explains a failure, because bbolt
+// can open a database whose first page is damaged.
+func lacksHeader(name string) bool {
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = file.Close() }()
+	return !isDatabase(bufio.NewReader(file))
 }
 
 // checksumSize is how long etcd's checksum at the end of a snapshot is.
@@ -135,7 +153,9 @@ const checksumSize = 32
 // checkDatabase refuses what is no database of etcd, or was made of another version than is said. If it is not known to be whole, it is looked through.
 func checkDatabase(file, version string, whole bool) error {
 	db, err := bbolt.Open(file, 0o600, &bbolt.Options{ReadOnly: true, Timeout: time.Second})
-	if err != nil {
+	if err != nil && lacksHeader(file) {
+		return errFormat
+	} else if err != nil {
 		return fmt.Errorf("%w: it is not an etcd snapshot: %w", ErrFile, err)
 	}
 	defer func() { _ = db.Close() }()

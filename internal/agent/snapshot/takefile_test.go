@@ -82,8 +82,10 @@ func TestFilesThatAreRefused(t *testing.T) {
 		"unpack it, or compress the snapshot with":     {zipped(t, plain, zip.Store), "3.6.18"},
 		"unexpected EOF":                               {gzipped(t, plain)[:1000], "3.6.18"},
 		"unexpected EOF ":                              {zipped(t, plain, zip.Deflate)[:1000], "3.6.18"},
-		"it is not an etcd snapshot":                   {bytes.Repeat([]byte("text"), 4096), "3.6.18"},
-		"it is truncated or corrupt  ":                 {nil, "3.6.18"},
+		"it has no bbolt header":                       {gzipped(t, gzipped(t, plain)), "3.6.18"},
+		"once with gzip, zstd or zip":                  {[]byte("<html><body>404</body></html>"), "3.6.18"},
+		"not an etcd snapshot in a supported format":   {bytes.Repeat([]byte("text"), 4096), "3.6.18"},
+		"no bbolt header":                              {nil, "3.6.18"},
 	} {
 		put(t, folder, "file", c.content)
 		_, err := snapshot.TakeFile(t.Context(), s, snapshot.File{Name: "file", Version: c.version}, snapshot.Request{Name: "a", Cluster: owner}, m.scratch(t))

@@ -68,12 +68,11 @@ func untar(from io.Reader) (io.Reader, error) {
 type tarArchive struct{ entries *tar.Reader }
 
 func (a tarArchive) nextDatabase() (io.Reader, error) {
-	const bboltMagic = "\xed\xda\x0c\xed"
 	for {
 		if _, err := a.entries.Next(); err != nil {
 			return nil, err
 		}
-		if entry := bufio.NewReader(a.entries); hasMagic(entry, 16, bboltMagic) {
+		if entry := bufio.NewReader(a.entries); isDatabase(entry) {
 			return entry, nil
 		}
 	}
@@ -84,6 +83,9 @@ func (a tarArchive) Read([]byte) (int, error) {
 	_, err := a.nextDatabase()
 	return 0, cmp.Or(err, errors.New("it is a tar archive with several etcd snapshots: extract the one to import"))
 }
+
+// isDatabase reports whether the input starts with bbolt's header.
+func isDatabase(from *bufio.Reader) bool { return hasMagic(from, 16, "\xed\xda\x0c\xed") }
 
 func hasMagic(from *bufio.Reader, offset int, magic string) bool {
 	start, err := from.Peek(offset + len(magic))
