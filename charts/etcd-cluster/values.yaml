@@ -68,7 +68,7 @@ pdb:
 autoCompactionMode: ""
 # -- etcd's `auto-compaction-retention`. If empty, the operator keeps one hour of history.
 autoCompactionRetention: ""
-# -- Environment variables of etcd. `ETCD_*` variables become flags in `spec.config`, and need a literal value.
+# -- Environment variables of etcd. `ETCD_*` and `ETCD_CFG_*` variables become flags in `spec.config`, and need a literal value.
 extraEnvVars: []
 
 # -- Labels of all objects.

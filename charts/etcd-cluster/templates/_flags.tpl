@@ -1,6 +1,6 @@
-{{/* The etcd flag for an environment variable. */}}
+{{/* The etcd flag for an environment variable. Bitnami's image writes those with ETCD_CFG_ to a configuration file. */}}
 {{- define "etcd-cluster.flagName" -}}
-{{- trimPrefix "ETCD_" . | lower | replace "_" "-" }}
+{{- trimPrefix "ETCD_" . | trimPrefix "CFG_" | lower | replace "_" "-" }}
 {{- end }}
 
 {{/*

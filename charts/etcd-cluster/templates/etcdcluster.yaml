@@ -5,6 +5,7 @@
 {{- $global := $values.global | default dict }}
 
 {{- $config := dict }}
+{{- $fileConfig := dict }}
 {{- $env := list }}
 {{- include "etcd-cluster.setUnlessEmpty" (list $config (dict "auto-compaction-mode" $values.autoCompactionMode "auto-compaction-retention" $values.autoCompactionRetention)) }}
 {{- range $values.extraEnvVars }}
@@ -27,9 +28,11 @@
 {{- end }}
 {{- include "etcd-cluster.reject" (list $ $edit (printf "%sextraEnvVars: %s needs a literal value, because it becomes an etcd flag in spec.config. %s" $prefix .name $advice)) }}
 {{- else }}
-{{- $_ := set $config (include "etcd-cluster.flagName" .name) .value }}
+{{- $_ := set (ternary $fileConfig $config (hasPrefix "ETCD_CFG_" .name)) (include "etcd-cluster.flagName" .name) .value }}
 {{- end }}
 {{- end }}
+{{- /* etcd prefers its configuration file to its variables. */}}
+{{- range $flag, $value := $fileConfig }}{{ $_ := set $config $flag $value }}{{ end }}
 
 {{- $storage := dict "size" $values.persistence.size }}
 {{- if $values.persistence.enabled }}

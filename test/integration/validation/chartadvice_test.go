@@ -101,6 +101,12 @@ var adviceCases = []struct {
 		values: "autoCompactionRetention: 2d, extraEnvVars: [{name: ETCD_DATA_DIR, value: /a}, {name: ETCD_QUOTA_BACKEND_BYTES, value: 2Gi}, {name: TZ, value: UTC}]",
 		want:   "config:{auto-compaction-retention:48h,quota-backend-bytes:2147483648} env:[{name:TZ,value:UTC}]",
 	},
+	{
+		values: `extraEnvVars: [{name: ETCD_CFG_QUOTA_BACKEND_BYTES, value: 3Gi}, {name: ETCD_CFG_DATA_DIR, value: /a},
+			{name: ETCD_CFG_MAX_WALS, value: "7"}, {name: ETCD_MAX_WALS, value: "9"}]`,
+		want: "max-wals:7,quota-backend-bytes:3221225472",
+	},
+	{values: "extraEnvVarsCM: cfg", want: "max-txn-ops:512", lookup: true},
 	{values: "extraEnvVars: [{name: ETCD_MAX_TXN_OPS, valueFrom: {configMapKeyRef: {name: env, key: ETCD_MAX_TXN_OPS}}}]", want: "max-txn-ops:256", lookup: true},
 	{values: "image: {tag: a}, spec: {bootstrap: {backupRef: {name: a}}}", want: "name:shop-etcd-password"},
 	{
@@ -147,6 +153,7 @@ func TestClusterChart_AdviceWorksAsPasted(t *testing.T) {
 	namespace, chart := newName(), t.TempDir()
 	kubectl(t, "create", "namespace", namespace)
 	kubectl(t, "create", "configmap", "env", "--namespace", namespace, "--from-literal=ETCD_MAX_TXN_OPS=256")
+	kubectl(t, "create", "configmap", "cfg", "--namespace", namespace, "--from-literal=ETCD_CFG_MAX_TXN_OPS=512")
 	kubectl(t, "create", "configmap", "file", "--namespace", namespace, "--from-literal=etcd.conf.yml=snapshot-count: 5000")
 	const outer = "{apiVersion: v2, name: platform, version: 1.0.0, dependencies: [{name: shop, alias: app, version: '*'}]}"
 	var table struct{ Rejected []struct{ Values []string } }
