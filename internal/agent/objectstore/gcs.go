@@ -137,7 +137,7 @@ func (g *GCS) Get(ctx context.Context, name string, offset int64) (io.ReadCloser
 		}
 		return response.Body, response.StatusCode == http.StatusPartialContent, nil
 	})
-	return body, g.failed("reading", name, g.notFound(ctx, err))
+	return body, g.failed("reading", name, g.notFound(ctx, name, err))
 }
 
 // Stat implements Store.
@@ -147,7 +147,7 @@ func (g *GCS) Stat(ctx context.Context, name string) (Object, error) {
 	}
 	stored, err := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, g.key(name)).Fields("name,size,timeCreated,updated").Context(ctx).Do)
 	if err != nil {
-		return Object{}, g.failed("looking for", name, g.notFound(ctx, err))
+		return Object{}, g.failed("looking for", name, g.notFound(ctx, name, err))
 	}
 	object, err := gcsObject(name, stored)
 	return object, g.failed("looking for", name, err)
@@ -206,19 +206,21 @@ func (g *GCS) Delete(ctx context.Context, name string) error {
 	}
 	call := g.objects.Delete(g.options.Bucket, g.key(name)).Context(ctx)
 	err := g.transport.server.do(ctx, func() error { return withoutURL(call.Do()) })
-	if err = g.failed("deleting", name, g.notFound(ctx, err)); errors.Is(err, ErrNotFound) {
+	if err = g.failed("deleting", name, g.notFound(ctx, name, err)); errors.Is(err, ErrNotFound) {
 		return nil
 	}
 	return err
 }
 
 // notFound tells an object that is not there from a bucket that is not: the server says the same of both, but for the words.
-func (g *GCS) notFound(ctx context.Context, err error) error {
+func (g *GCS) notFound(ctx context.Context, name string, err error) error {
 	if !hasStatus(err, http.StatusNotFound) {
 		return err
 	}
 	if !g.found.Load() {
-		if _, missing := gcsCall(ctx, g, g.objects.List(g.options.Bucket).MaxResults(1).Fields("kind").Context(ctx).Do); missing != nil {
+		// A role on a managed folder allows only listings whose prefix is in that folder.
+		list := g.objects.List(g.options.Bucket).Prefix(g.key(name)).MaxResults(1).Fields("kind").Context(ctx)
+		if _, missing := gcsCall(ctx, g, list.Do); missing != nil {
 			return missing
 		}
 		g.found.Store(true)

@@ -34,7 +34,7 @@ func (s *S3) failed(doing, name string, err error) error {
 		err = fmt.Errorf("%w (%w)", ErrCold, err)
 	case denies(answer.StatusCode), strings.HasPrefix(answer.Code, "KMS."): // The key may be disabled by which the bucket has encrypted it.
 		err = fmt.Errorf("%w (%w)", ErrDenied, err)
-	case answer.StatusCode == http.StatusBadRequest && !s.secure:
+	case answer.StatusCode == http.StatusBadRequest && !s.secure && !strings.Contains(answer.Code, "Token"):
 		err = fmt.Errorf("%w: if the server uses TLS, endpoint must start with https://", err)
 	case s.wantsPathStyle(answer.Code, err) && s.withoutBucket() != nil:
 		err = fmt.Errorf("if s3.endpoint is the bucket's own URL, set it to %s; if it is the server's, set pathStyle to true (%w)",
