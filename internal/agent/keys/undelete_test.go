@@ -228,6 +228,18 @@ func TestUndelete_SaysWhatCannotReturn(t *testing.T) {
 	f.expectObjects(before, "web-1-a", "of-pod", "disk", "bare", "gear", "settings", "front", "widgets.example.com")
 }
 
+func TestRestoreObject_NamesTheMissingNamespace(t *testing.T) {
+	f := newShop(t, "", "")
+	f.Policy.Overwrite = true
+	for namespace, want := range map[string]string{"": "add --in", "shop2": "check its name and namespace"} {
+		f.Object = &task.Object{Kind: "cm", Name: "settings", Namespace: namespace}
+		_, err := f.Restore.Run(t.Context())
+		if err == nil || !strings.Contains(err.Error(), "found no cm/settings") || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "delet") {
+			t.Errorf("in %q: got %v, want %s", namespace, err, want)
+		}
+	}
+}
+
 func TestUndelete_Refuses(t *testing.T) {
 	f := newShop(t, "", "")
 	f.deleteShop()

@@ -45,6 +45,16 @@ type target struct {
 	// paths are the keys that an object can have.
 	paths   []string
 	release release
+	// inDefault reports that the user has named no namespace for the object.
+	inDefault bool
+}
+
+// advice is the first thing to check for a target that was not found.
+func (t target) advice() string {
+	if t.inDefault {
+		return "check its name, and add --in unless it is cluster-scoped or in the namespace default"
+	}
+	return "check its name and namespace"
 }
 
 // selection has the deletions that an undelete reverses.
@@ -76,7 +86,7 @@ func (r Planner) parseRequest(ctx context.Context) (request, error) {
 		if err != nil {
 			return q, err
 		}
-		q.targets = append(q.targets, target{name: object.String(), paths: location.Keys})
+		q.targets = append(q.targets, target{name: object.String(), paths: location.Keys, inDefault: object.Namespace == ""})
 	}
 	if q.HelmRelease != "" {
 		stored := release{cmp.Or(q.Namespace, "default"), q.HelmRelease}
@@ -140,8 +150,17 @@ func (r Planner) selectInHistory(ctx context.Context, q request, now present) (s
 			return s, nil
 		}
 	}
-	return nil, fmt.Errorf("%w: the history has no deletion of %s; check its name and --in, or specify a time or a backup in which it existed. To list recent deletions, run: %s",
-		past.ErrUnavailable, missing.name, r.commands(q).ListDeletions(q.Namespace))
+	return nil, r.errNotInHistory(q, *missing)
+}
+
+// errNotInHistory is the error for a target that neither exists nor has a deletion in the history.
+func (r Planner) errNotInHistory(q request, t target) error {
+	const earlier = "specify a time or a backup in which it existed"
+	if r.Policy.Overwrite { // A restore, which is usually meant for an object that exists.
+		return fmt.Errorf("%w: found no %s in the cluster or in its history; %s, or %s", past.ErrUnavailable, t.name, t.advice(), earlier)
+	}
+	return fmt.Errorf("%w: the history has no deletion of %s; %s, or %s. To list recent deletions, run: %s",
+		past.ErrUnavailable, t.name, t.advice(), earlier, r.commands(q).ListDeletions(q.Namespace))
 }
 
 // windowFor returns the part of the history that has the period, and the deletions of the targets since a time. It reports whether it has found all.
@@ -260,7 +279,7 @@ func (r Planner) selectAt(ctx context.Context, q request, now present, point tas
 		})
 		switch {
 		case len(found) == 0:
-			return nil, fmt.Errorf("%w: %s did not exist at %s; check its name and namespace, and see %s", past.ErrUnavailable, t.name, state.Source, kubectl.Help("history"))
+			return nil, fmt.Errorf("%w: %s did not exist at %s; %s, and see %s", past.ErrUnavailable, t.name, state.Source, t.advice(), kubectl.Help("history"))
 		case t.release.name != "":
 		case len(found) > 1:
 			return nil, fmt.Errorf("%w: %s matches the keys %s and %s; add the API group to the kind", writeback.ErrRefused, t.name, found[0].path, found[1].path)
