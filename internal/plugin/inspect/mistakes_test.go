@@ -56,3 +56,12 @@ func TestAnotherKubernetes(t *testing.T) {
 		t.Error(cli.Explain(other))
 	}
 }
+
+func TestReadClusters_RequiresAName(t *testing.T) {
+	for _, metadata := range []string{"", "metadata:", "metadata: {}", "metadata: demo", "metadata:\nname: demo", "metadata: {name: 1}"} {
+		_, err := readClusters([]string{"-"}, strings.NewReader("apiVersion: etcd.etcd.io/v1alpha1\nkind: EtcdCluster\n"+metadata))
+		if err == nil || !strings.Contains(err.Error(), "metadata.name is missing") {
+			t.Errorf("%q: %v", metadata, err)
+		}
+	}
+}

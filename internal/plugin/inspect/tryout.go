@@ -55,6 +55,9 @@ func appendClusters(found []*unstructured.Unstructured, file string, in io.Reade
 	documents, err := cli.ReadDocuments(file, in)
 	for _, object := range documents {
 		if object.GroupVersionKind() == v1alpha1.GroupVersion.WithKind("EtcdCluster") {
+			if object.GetName() == "" {
+				return nil, fmt.Errorf("%s has an EtcdCluster whose metadata.name is missing or is not a string", file)
+			}
 			found = append(found, object)
 		}
 	}
