@@ -217,7 +217,7 @@ func (r *Reader) readSafety(ctx context.Context, built Target, name string, s *r
 	s.Exists, s.Foreign, s.Message = true, backup.Annotations[naming.AnnotationSafetyFor] != string(built.UID), complete.Message
 	s.Complete, s.Failed = complete.Status == reporting.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
 	// The archiver stores what it has received when it is stopped. Its condition outlives it only if it was lagging.
-	s.Revision = backup.Status.Revision
+	s.Revision, s.InSourceStore = backup.Status.Revision, backup.Spec.Store != nil
 	s.Archived = built.Cluster.Archives() && reporting.ClusterCondition(built.Cluster.EtcdCluster, v1alpha1.ConditionArchived).Status != reporting.False
 	s.Waits = backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns
 	return nil

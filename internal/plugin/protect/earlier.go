@@ -129,7 +129,7 @@ func (f *earlierFlags) restoreInPlace(ctx context.Context, k *cli.Client, cluste
 	backup, restore := lifecycle.Of(cluster).EarlierBackup(data), &v1alpha1.EtcdRestore{ObjectMeta: named(cluster, "")}
 	restore.Spec.ClusterRef.Name, restore.Spec.BackupRef.Name = cluster.Name, backup.Name
 	restore.Spec.Revision, restore.Spec.PointInTime = lifecycle.Target(data)
-	if err := f.confirmation.Ask(previewRestore(restore, "the data of cluster "+data.UID+" from "+human.Time(data.Time.Time))); err != nil {
+	if err := f.confirmation.Ask(previewRestore(cluster, restore, "the data of cluster "+data.UID+" from "+human.Time(data.Time.Time))); err != nil {
 		return err
 	}
 	if err := client.IgnoreAlreadyExists(createAdopted(ctx, k, backup)); err != nil {

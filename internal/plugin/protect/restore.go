@@ -129,7 +129,7 @@ func restore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, 
 	if flags.manual {
 		restore.Spec.Completion = v1alpha1.CompleteManually
 	}
-	return createRestore(ctx, k, restore, previewRestore(restore, source), flags, out)
+	return createRestore(ctx, k, restore, previewRestore(cluster, restore, source), flags, out)
 }
 
 func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRestore, preview string, flags *restoreFlags, out io.Writer) error {

@@ -8,7 +8,7 @@ import (
 )
 
 // previewRestore describes the effect of restoring a whole cluster.
-func previewRestore(restore *v1alpha1.EtcdRestore, source string) string {
+func previewRestore(cluster *v1alpha1.EtcdCluster, restore *v1alpha1.EtcdRestore, source string) string {
 	spec := restore.Spec
 	text := fmt.Sprintf("This stops EtcdCluster %s/%s and replaces ALL its keys with %s.\n", restore.Namespace, spec.ClusterRef.Name, source)
 	switch {
@@ -18,6 +18,10 @@ func previewRestore(restore *v1alpha1.EtcdRestore, source string) string {
 		text += "Later writes are discarded, without a safety backup.\n"
 	default:
 		text += "Later writes are discarded, after a safety backup.\n"
+		if cluster.Spec.Backup == nil {
+			text += "The cluster has no spec.backup, so the safety backup goes to the store of the restored backup.\n"
+		}
+		text += "The safety backup stays in the store even if you delete its EtcdBackup. To remove it, see " + kubectl.Help("backups delete") + "\n"
 	}
 	return text + "To restore only some keys while the cluster stays available, see --prefix and --key in " + kubectl.Help("restore") + "\n"
 }

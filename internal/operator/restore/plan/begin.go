@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -203,6 +204,7 @@ func (o Observation) backUp(d *Decision) {
 	case s.Failed:
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("No data was changed: the safety backup %s failed: %s", s.Name, s.Message))
 	case s.Complete:
+		d.Events = append(d.Events, s.event())
 		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
 		d.RequeueAfter = immediately
 	default:
@@ -212,4 +214,14 @@ func (o Observation) backUp(d *Decision) {
 		}
 		o.report(d, v1alpha1.RestorePhaseBackingUp, reason, fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message))
 	}
+}
+
+// event reports where a completed safety backup is, and that nothing deletes it automatically.
+func (s Safety) event() reporting.Event {
+	store := "the cluster's store"
+	if s.InSourceStore {
+		store = "the store of the restored backup, because the cluster has none"
+	}
+	return reporting.Event{Reason: v1alpha1.ReasonRestoring, Message: fmt.Sprintf(
+		"Took the safety backup %s in %s. It stays there even if you delete its EtcdBackup; see %s", s.Name, store, kubectl.Help("backups delete"))}
 }

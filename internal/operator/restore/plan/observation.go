@@ -169,6 +169,8 @@ type Safety struct {
 	// Revision is the revision of the backup, and Archived reports that the archive has the later ones.
 	Revision int64
 	Archived bool
+	// InSourceStore reports that it is in the store of the restored backup, because the cluster has none.
+	InSourceStore bool
 }
 
 // Claim is the state of a member's claims.
