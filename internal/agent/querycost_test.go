@@ -150,7 +150,8 @@ func TestQuery_DoesNotHoldItsAnswerInMemory(t *testing.T) {
 	const size, count = 500_000, 100
 	client, url := etcd(t)
 	a, empty := newReader(t, url), task.Point{Revision: put(t, client, "empty")}
-	etcdtest.AddValues(t, client, "/app/", count, size)
+	etcdtest.AddKeys(t, client, "/app/", 40) // The page after these has only large values.
+	etcdtest.AddValues(t, client, "/app/large/", count, size)
 	a.backUp(t, "full")
 	for name, query := range map[string]task.Query{
 		"get":             {Kind: task.Get},

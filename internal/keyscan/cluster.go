@@ -56,6 +56,26 @@ func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, o
 	return s.KVClient.Range(ctx, r, append(options, grpc.MaxCallRecvMsgSize(largestPage))...)
 }
 
+// WithSmallPages returns a KV that gets fewer keys than a request's limit if they exceed the largest page. That bounds
+// the reader's memory when large values follow small ones.
+func WithSmallPages(client *clientv3.Client) clientv3.KV {
+	return clientv3.NewKVFromKVClient(shrinkingPages{clientv3.RetryKVClient(client)}, client)
+}
+
+type shrinkingPages struct{ etcdserverpb.KVClient }
+
+func (s shrinkingPages) Range(
+	ctx context.Context, r *etcdserverpb.RangeRequest, options ...grpc.CallOption,
+) (*etcdserverpb.RangeResponse, error) {
+	for ; r.Limit > 1; r.Limit = max(1, r.Limit/8) {
+		page, err := smallAnswers(s).Range(ctx, r, options...)
+		if status.Code(err) != codes.ResourceExhausted {
+			return page, err
+		}
+	}
+	return s.KVClient.Range(ctx, r, options...)
+}
+
 // digestPages gets all keys, page by page.
 func digestPages(revision int64, ceiling int, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
 	d, limit := NewDigest(), sizing.FirstPageKeys

@@ -15,8 +15,8 @@ import (
 
 // keySpace answers as etcd does, and counts the keys that it goes through.
 type keySpace struct {
-	keys    []string
-	visited int
+	keys              []string
+	visited, requests int
 	// largest is more than what is taken of an answer; 0 without a limit.
 	largest int
 }
@@ -27,8 +27,8 @@ func (k *keySpace) get(from, end string, limit int64) (*clientv3.GetResponse, er
 	if end != "\x00" {
 		last, _ = slices.BinarySearch(k.keys, end)
 	}
-	k.visited += last - first + 1
-	page, size := &clientv3.GetResponse{More: int64(last-first) > limit}, 0
+	k.visited, k.requests = k.visited+last-first+1, k.requests+1
+	page, size := &clientv3.GetResponse{More: int64(last-first) > limit, Count: int64(last - first)}, 0
 	for _, key := range k.keys[first:min(last, first+int(limit))] {
 		kv := &mvccpb.KeyValue{Key: []byte(key), ModRevision: 1}
 		if strings.Contains(key, "large") {
@@ -80,6 +80,17 @@ func TestPagesOfKeys(t *testing.T) {
 				t.Errorf("etcd goes through %d keys for %d", k.visited, len(k.keys))
 			}
 		})
+	}
+}
+
+func TestPages_MostRequestsFillAPage(t *testing.T) {
+	k := &keySpace{}
+	for n := range 30_000 {
+		k.keys = append(k.keys, fmt.Sprintf("/data/%07d", n))
+	}
+	found, err := digestPages(7, FewPageKeys, k.get)
+	if full := len(k.keys) / FewPageKeys; err != nil || found.Keys != 30_000 || k.requests > full*5/4 {
+		t.Errorf("found %d keys with %d requests for %d pages: %v", found.Keys, k.requests, full, err)
 	}
 }
 

@@ -6,9 +6,12 @@ import clientv3 "go.etcd.io/etcd/client/v3"
 // beyondAll is the range end that etcd interprets as "no upper limit".
 const beyondAll = "\x00"
 
+// cheapCount is how many keys etcd counts in less time than another request takes.
+const cheapCount = 1024
+
 // Pages divides a range of keys into requests. For each request, etcd up to 3.6 counts all keys up to the end of the requested range,
 // so a scan that always requests the whole remainder takes quadratic time. Pages instead requests a range that is about twice as
-// wide as the previous page.
+// wide as the previous page, unless the previous range has few keys left.
 type Pages struct {
 	// From is the first key of the next request.
 	From string
@@ -17,6 +20,8 @@ type Pages struct {
 	end string
 	// The next request covers the keys that share the first common bytes of From, and span values of the byte after those.
 	common, span int
+	// kept is the end of the previous request, if the next one has the same.
+	kept string
 }
 
 // NewPages starts at the first key of a range. Without an end, the range is a single key.
@@ -24,6 +29,9 @@ func NewPages(from, end string) *Pages { return &Pages{From: from, end: end, spa
 
 // End returns the end of the next request.
 func (p *Pages) End() string {
+	if p.kept != "" {
+		return p.kept
+	}
 	if end := rangeEnd(p.From, p.common, p.span); end != beyondAll && (p.end == beyondAll || end < p.end) {
 		return end
 	}
@@ -32,7 +40,10 @@ func (p *Pages) End() string {
 
 // Advance moves past a page, and reports whether another request is needed.
 func (p *Pages) Advance(page *clientv3.GetResponse) bool {
-	switch end := p.End(); {
+	end := p.End()
+	switch p.kept = ""; {
+	case page.More && page.Count <= cheapCount:
+		p.From, p.kept = string(page.Kvs[len(page.Kvs)-1].Key)+"\x00", end
 	case page.More:
 		last := string(page.Kvs[len(page.Kvs)-1].Key)
 		p.common = commonPrefix(p.From, last)
@@ -40,10 +51,10 @@ func (p *Pages) Advance(page *clientv3.GetResponse) bool {
 		p.From = last + "\x00"
 	case end == p.end:
 		return false
-	case len(end) == p.common+1: // The request was too narrow to fill a page, so the next one is wider.
-		p.From, p.span = end, 2*p.span
+	case len(end) == p.common+1: // The request was too narrow to fill a page, so the next one has the rest of the prefix.
+		p.From, p.span = end, 256
 	default: // No key with this prefix is left, so the scan continues with a shorter prefix.
-		p.From, p.common, p.span = end, len(end)-1, 1
+		p.From, p.common, p.span = end, len(end)-1, 4
 	}
 	return true
 }
