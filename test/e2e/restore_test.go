@@ -3,8 +3,11 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -87,6 +90,11 @@ var _ = Describe("A backed up cluster", Label("restore"), func() {
 		want["last"] = "of all"
 		b.archives()
 		time.Sleep(untilStored)
+		file := filepath.Join(GinkgoT().TempDir(), "snapshot.db")
+		k.Plugin("backups download --cluster demo --latest --file " + file)
+		downloaded, err := os.ReadFile(file)
+		Expect(err).NotTo(HaveOccurred())
+		Expect(bytes.Contains(downloaded, []byte(want["last"]))).To(BeTrue(), "the download lacks the last change")
 		other := live.Connect(GinkgoTB())
 		b.store.Share(other)
 		b.fromTheStoreAlone(other, scheduled.Status.Path, want)

@@ -196,7 +196,7 @@ func (f *downloadFlags) agentOfBackup(ctx context.Context, k *cli.Client) (jobs.
 			k.Namespace, f.backup, kubectl.Namespace(k.Namespace).List(kubectl.Backups))
 	case err != nil:
 		return jobs.Agent{}, err
-	case !backup.IsStored() || backup.Store() == nil:
+	case !backup.IsStored():
 		return jobs.Agent{}, fmt.Errorf("EtcdBackup %s/%s is not in a store yet", k.Namespace, f.backup)
 	}
 	cluster, err := clusterIfExists(ctx, k, backup.Spec.ClusterRef.Name)
