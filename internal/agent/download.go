@@ -157,8 +157,12 @@ func (d *download) replay(ctx context.Context, from *restoreSource, file *os.Fil
 
 func (d *download) begin(from *restoreSource, revision int64, file snapshot.Snapshot) error {
 	d.begun = true
-	return d.replies.Encode(task.DownloadReply{Snapshot: &task.Download{
+	reply := task.DownloadReply{Snapshot: &task.Download{
 		Backup: path.Join(from.base.Cluster.Folder(), from.base.Name), Revision: revision, Time: from.time(),
 		EtcdVersion: from.base.Member.Version, Size: file.Size, SHA256: file.SHA256,
-	}})
+	}}
+	if from.since == nil {
+		reply.MaxBytes = from.base.Stored.Size
+	}
+	return d.replies.Encode(reply)
 }

@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -127,6 +128,7 @@ func TestDownload_WritesSnapshotsThatEtcdServes(t *testing.T) {
 
 func TestDownload_RefusesADamagedBackup(t *testing.T) {
 	_, url := etcd(t)
+	damage := regexp.MustCompile("truncated or corrupt|does not match the backup")
 	for name, a := range map[string]*archiver{"plain": newArchiver(t, url), "encrypted": newReader(t, url)} {
 		m := a.backUpAs(t, "first")
 		whole, err := a.download(t, "first", "--file", "-")
@@ -140,13 +142,15 @@ func TestDownload_RefusesADamagedBackup(t *testing.T) {
 		}
 		altered := bytes.Clone(stored)
 		altered[len(altered)-12] ^= 1
-		for _, damaged := range [][]byte{stored[:len(stored)-30], altered} {
+		overlong := append(bytes.Clone(stored[:6]), 0xf9, 0xff, 0) // In plain zstd, a raw block longer than the object.
+		overlong = append(overlong, stored[len(overlong):]...)
+		for _, damaged := range [][]byte{stored[:len(stored)-30], altered, overlong} {
 			directory := t.TempDir()
 			if err := os.WriteFile(object, damaged, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			_, err := a.download(t, "first", "--file", filepath.Join(directory, "snapshot.db"))
-			if left, _ := os.ReadDir(directory); err == nil || len(left) > 0 {
+			_, err := a.download(t, "first", "--timeout", "30s", "--file", filepath.Join(directory, "snapshot.db"))
+			if left, _ := os.ReadDir(directory); err == nil || !damage.MatchString(err.Error()) || len(left) > 0 {
 				t.Errorf("%s, %d of %d bytes: %v, and the files %v", name, len(damaged), len(stored), err, left)
 			}
 		}

@@ -9,6 +9,8 @@ type DownloadReply struct {
 	// Progress is how much of an archive has been replayed.
 	Progress *Progress `json:"progress,omitempty"`
 	Snapshot *Download `json:"snapshot,omitempty"`
+	// MaxBytes, unless it is 0, bounds what follows Snapshot. A corrupt stream could make a decoder wait for more.
+	MaxBytes int64 `json:"maxBytes,omitempty"`
 }
 
 // Download describes a snapshot.

@@ -3,6 +3,7 @@ package protect
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -10,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 	"time"
@@ -45,7 +47,7 @@ func receiveSnapshot(output io.Reader, to, progress io.Writer) (task.Download, e
 			meter.report("Replaying the archive", reply.Progress.Read, reply.Progress.Total)
 		case reply.Snapshot != nil:
 			fmt.Fprintf(progress, "Downloading revision %d: %s\n", reply.Snapshot.Revision, human.Size(reply.Snapshot.Size))
-			err := unpackSnapshot(stream, to, reply.Snapshot, meter)
+			err := unpackSnapshot(io.LimitReader(stream, cmp.Or(reply.MaxBytes, math.MaxInt64)), to, reply.Snapshot, meter)
 			return *reply.Snapshot, err
 		}
 	}
