@@ -57,7 +57,7 @@ func (b *pluginBench) start(encryption *v1alpha1.BackupEncryption) {
 	b.store = b.StartObjectStore(resource.MustParse("4Gi"))
 	cluster := b.Cluster("demo", 1)
 	cluster.Spec.Storage.Size = new(resource.MustParse("8Gi"))
-	cluster.Spec.PodTemplate.Spec.Resources.Limits = live.CPUAndMemory("2", "3Gi")
+	cluster.Spec.PodTemplate.Spec.Resources = &corev1.ResourceRequirements{Requests: live.CPUAndMemory("100m", "256Mi"), Limits: live.CPUAndMemory("2", "3Gi")}
 	cluster.Spec.Backup = &v1alpha1.BackupSpec{Store: *b.store.Bucket("plugin"), Encryption: encryption}
 	b.MustCreate(cluster)
 	b.WaitSettled("demo", 2*time.Minute)
@@ -69,8 +69,8 @@ func (b *pluginBench) start(encryption *v1alpha1.BackupEncryption) {
 // manually times a shell script on a client inside the cluster, in which $etcdctl is connected to demo.
 func (b *pluginBench) manually(script string) time.Duration {
 	b.T.Helper()
-	etcdctl := fmt.Sprintf("etcdctl='%s --command-timeout 5m --cacert ca.crt --cert tls.crt --key tls.key --endpoints https://demo-client.%s.svc:2379'; ",
-		etcdBinary(b.T, "etcdctl"), b.Namespace)
+	etcdctl := fmt.Sprintf("etcdctl='%s --command-timeout 2m --cacert ca.crt --cert tls.crt --key tls.key --endpoints https://%s:2379'; ",
+		etcdBinary(b.T, "etcdctl"), "demo-client."+b.Namespace+".svc.cluster.local")
 	var messages strings.Builder
 	command, began := live.HostCommand(b.directory, "bash", "-o", "pipefail", "-ec", etcdctl+script), time.Now()
 	command.Stdout, command.Stderr = io.Discard, &messages
@@ -154,7 +154,8 @@ func (b *pluginBench) download() {
 	}
 	b.Shell("sync")
 	// The plugin also syncs its file.
-	manual := b.manually(fmt.Sprintf("curl --silent --fail --insecure '%s' | age --decrypt --identity identity.txt | zstd --decompress >manual.db; sync manual.db", url))
+	manual := b.manually(fmt.Sprintf("curl --silent --fail --insecure --connect-to ::%s.cluster.local: '%s' | "+
+		"age --decrypt --identity identity.txt | zstd --decompress >manual.db; sync manual.db", url.Hostname(), url))
 	b.compare("1gb", "backups download large --file "+filepath.Join(b.directory, "plugin.db"), 0, manual)
 	b.manually("cmp manual.db plugin.db")
 }
