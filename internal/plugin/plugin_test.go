@@ -99,6 +99,7 @@ func TestRefusedCommands(t *testing.T) {
 		"backups list --cluster a -o xml":        `invalid argument "xml" for "-o, --output" flag: must be json or yaml`,
 		"backups lst":                            `unknown command "lst" for "kubectl etcd backups": did you mean list?`,
 		"backups list --clustr a":                "unknown flag: --clustr: did you mean --cluster?",
+		"restore rollback a --yes":               "unknown flag: --yes: see kubectl etcd restore rollback --help",
 		"stats":                                  "status",
 		"backups list --store " + file:           `must have the format of an EtcdCluster's spec.backup.store`,
 		"backups list --store nowhere":           "no such file",

@@ -49,7 +49,11 @@ func WrongFlagOr(command *cobra.Command, err error, otherwise string) error {
 		return fmt.Errorf("%w: %s", err, otherwise)
 	}
 	var names []string
-	command.Flags().VisitAll(func(flag *pflag.Flag) { names = append(names, flag.Name) })
+	command.Flags().VisitAll(func(flag *pflag.Flag) {
+		if len(flag.Name) > 2 { // A name such as --as is close to every short word.
+			names = append(names, flag.Name)
+		}
+	})
 	if meant := Closest(unknown.GetSpecifiedName(), names); meant != "" {
 		return fmt.Errorf("%w: %s", err, strings.ReplaceAll(strings.ReplaceAll(meant, "mean ", "mean --"), " or ", " or --"))
 	}
