@@ -128,7 +128,7 @@ func (b *pluginBench) keys(count int) {
 	manual := read + time.Since(began)
 	b.compare("restore", restore+" --name undo --wait --yes", 1, manual)
 	b.compare("rollback.dry", "restore rollback undo --dry-run", written, preview)
-	b.compare("rollback", "restore rollback undo --wait --yes", 1, b.manually("$etcdctl del --prefix /manual/"))
+	b.compare("rollback", "restore rollback undo --wait", 1, b.manually("$etcdctl del --prefix /manual/"))
 }
 
 // download exports an encrypted backup of 1 GB.
@@ -147,7 +147,7 @@ func (b *pluginBench) download() {
 	fill(b.Kubernetes, 1000)
 	b.MustBackUp("large", "demo", nil, func(spec *v1alpha1.EtcdBackupSpec) { spec.Verification = v1alpha1.VerifyNever })
 	path := b.WaitBackup("large", "Complete", "Stored", backupLimit).Status.Path
-	bucket, object := b.store.Locate("plugin/" + path + "/" + b.store.Manifest("plugin", path).Stored.Object)
+	bucket, object := b.store.Locate("plugin/" + b.store.Manifest("plugin", path).Stored.Object)
 	url, err := b.store.PresignedGetObject(b.T.Context(), bucket, object, time.Hour, nil)
 	if err != nil {
 		b.T.Fatal(err)

@@ -66,7 +66,7 @@ func (a answer) document(query task.Query) pastDocument {
 }
 
 func textOrBytes(data []byte) (text *string, binary []byte) {
-	if escapeExcept(data, "\n\t\r") == string(data) {
+	if string(appendEscaped(nil, data, documentEscapes)) == string(data) {
 		return new(string(data)), nil
 	}
 	return nil, data

@@ -8,56 +8,12 @@ import (
 	"io"
 	"slices"
 	"strconv"
-	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
-
-// escape returns data as one line that is safe for a terminal, with Go's escape sequences.
-func escape(data []byte) string { return escapeExcept(data, "") }
-
-// escapeText keeps line breaks and tabs.
-func escapeText(data []byte) string { return escapeExcept(data, "\n\t") }
-
-const hexDigits = "0123456789abcdef"
-
-func escapeExcept(data []byte, kept string) string {
-	var text strings.Builder
-	text.Grow(len(data))
-	for len(data) > 0 {
-		if plain := printablePrefix(data); plain > 0 {
-			text.Write(data[:plain])
-			data = data[plain:]
-			continue
-		}
-		r, size := utf8.DecodeRune(data)
-		switch {
-		case r == utf8.RuneError && size == 1:
-			text.Write([]byte{'\\', 'x', hexDigits[data[0]>>4], hexDigits[data[0]&15]})
-		case unicode.IsPrint(r) || strings.ContainsRune(kept, r):
-			text.WriteRune(r)
-		default:
-			text.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
-		}
-		data = data[size:]
-	}
-	return text.String()
-}
-
-// printablePrefix returns how many bytes at the start are printable ASCII.
-func printablePrefix(data []byte) int {
-	for i, b := range data {
-		if b < ' ' || b > '~' {
-			return i
-		}
-	}
-	return len(data)
-}
 
 func (a answer) printNotes(to io.Writer) {
 	for _, note := range a.notes {
@@ -101,7 +57,7 @@ func (a answer) print(to io.Writer, query task.Query) error {
 			_, text := a.pair(nil, c.Value)
 			fmt.Fprintf(out, "---\n# %s\n%s", key, text)
 		case query.Kind == task.Get:
-			fmt.Fprintf(out, "%s\n%s\n", key, escapeText(c.Value))
+			printLine(out, key+"\n", c.Value)
 		case query.Kind == task.Diff && kubernetes:
 			fmt.Fprintf(out, "%s %s\n%s", c.Kind, key, a.diff(c.Previous, c.Value))
 		default:
@@ -139,9 +95,14 @@ func (a answer) printNothing(to io.Writer, query task.Query) error {
 	return err
 }
 
-func printLines(to io.Writer, prefix string, value []byte) {
+// printLine leaves errors to the writer's Flush.
+func printLine(to *bufio.Writer, prefix string, value []byte) {
+	_, _ = to.Write(append(appendEscaped(append(to.AvailableBuffer(), prefix...), value, textEscapes), '\n'))
+}
+
+func printLines(to *bufio.Writer, prefix string, value []byte) {
 	for line := range bytes.Lines(value) {
-		fmt.Fprintln(to, prefix+escapeText(bytes.TrimSuffix(line, []byte("\n"))))
+		printLine(to, prefix, bytes.TrimSuffix(line, []byte("\n")))
 	}
 }
 
