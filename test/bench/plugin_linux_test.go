@@ -64,6 +64,7 @@ func (b *pluginBench) start(encryption *v1alpha1.BackupEncryption) {
 	b.etcd = b.EtcdOf("demo", "demo-0")
 	b.Shell(fmt.Sprintf("for f in ca.crt tls.crt tls.key; do kubectl get secret demo-client-tls --namespace %s "+
 		`--output "go-template={{index .data \"$f\" | base64decode}}" >%s/$f; done`, b.Namespace, b.directory))
+	b.manually("$etcdctl get none") // The first connection can wait a second for kube-proxy.
 }
 
 // manually times a shell script on a client inside the cluster, in which $etcdctl is connected to demo.
