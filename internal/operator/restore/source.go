@@ -91,14 +91,14 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 }
 
 // losesEncryption reports whether a restore that has not started would give encrypted data to a new or another cluster, which would back it up
-// unencrypted because its spec omits the setting.
+// unencrypted because its spec omits the setting. A drill takes no backups.
 func losesEncryption(built *Target, observed *Observed) bool {
 	c, backup := built.Cluster, built.Backup
 	pending := cmp.Or(observed.Recorded.Phase, v1alpha1.RestorePhasePending) == v1alpha1.RestorePhasePending
 	if !pending || backup.Status.Encryption == nil || c.EtcdCluster == nil || c.Spec.Backup == nil || c.Spec.Backup.Encryption != nil {
 		return false
 	}
-	return observed.Cluster.AwaitsFirstData || backup.Spec.ClusterRef.Name != c.Name
+	return !naming.IsDrill(c.EtcdCluster) && (observed.Cluster.AwaitsFirstData || backup.Spec.ClusterRef.Name != c.Name)
 }
 
 // ownArchive locates the archive of the restored cluster itself. If an EtcdBackup is next to it, the agent refuses an archive that ends before that backup.

@@ -187,10 +187,8 @@ func TestDrills(t *testing.T) {
 
 func TestDrill_RunsOnceForEachRequestWithoutASchedule(t *testing.T) {
 	t.Parallel()
-	s := newScene(t)
-	s.operate()
-	store := s.store()
-	s.create(s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }))
+	s := newProtectedScene(t)
+	s.create(s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &s.backups })) // They are encrypted.
 	s.settled()
 	s.put("key", "value")
 	s.backup("newest")
