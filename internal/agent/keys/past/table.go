@@ -21,6 +21,8 @@ const (
 	tableBytes, entryBytes = 8 << 20, 80
 	// runBuffer is the memory for reading one run.
 	runBuffer = 16 << 10
+	// A table drops its overwritten values whenever its runs have grown by the factor runGrowth.
+	runGrowth = 4
 )
 
 // table is a map that is filled first, and then read in the order of its keys. Beyond tableBytes, it moves its entries
@@ -36,6 +38,9 @@ type table struct {
 	file    *snapshot.ScratchFile
 	written int64
 	full    bool
+	// neededRuns is the number of runs when they last had no overwritten value.
+	neededRuns int
+	err        error
 }
 
 func (s Sources) newTable() *table { return &table{scratch: s.Scratch, entries: map[string][]byte{}} }
@@ -48,6 +53,22 @@ func (t *table) close() {
 
 // put keeps the value without copying it.
 func (t *table) put(key string, value []byte) {
+	if t.add(key, value); len(t.runs) >= runGrowth*max(t.neededRuns, 1) {
+		t.dropOverwritten()
+	}
+}
+
+func (t *table) dropOverwritten() {
+	merged, c := table{scratch: t.scratch, keepFirst: t.keepFirst, entries: map[string][]byte{}}, t.cursor()
+	for c.next() {
+		merged.add(c.key, c.value)
+	}
+	t.close()
+	merged.neededRuns, merged.err = len(merged.runs), c.err
+	*t = merged
+}
+
+func (t *table) add(key string, value []byte) {
 	if old, exists := t.entries[key]; exists && t.keepFirst {
 		return
 	} else if exists {
@@ -96,7 +117,7 @@ func (t *table) cursor() *cursor {
 	if len(t.entries) > 0 {
 		t.runs, t.entries = append(t.runs, inMemory(t.takeRun())), nil
 	}
-	c := &cursor{}
+	c := &cursor{err: t.err}
 	for i, run := range t.runs {
 		r := &runReader{Reader: bufio.NewReaderSize(io.NewSectionReader(run, 0, run.Size()), runBuffer), rank: -i}
 		if t.keepFirst {

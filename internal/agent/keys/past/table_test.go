@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 )
 
@@ -36,5 +37,27 @@ func TestTable_SortsMoreThanItsMemory(t *testing.T) {
 			t.Errorf("%s: got %d of %d keys from %d runs, with %d bytes on disk: %v", name, len(keys), len(want), len(sorted.runs), sorted.written, err)
 		}
 		sorted.close()
+	}
+}
+
+func TestTable_DoesNotGrowWithOverwrittenValues(t *testing.T) {
+	const keys, valueBytes, versions = 100, 100_000, 20
+	state := Sources{Scratch: t.TempDir()}.newTable()
+	defer state.close()
+	for i := range keys * versions {
+		state.put(strconv.Itoa(i%keys), bytes.Repeat([]byte{byte(i / keys)}, valueBytes)) //nolint:gosec // It is below versions.
+		if state.written > runGrowth*keys*valueBytes {
+			t.Fatalf("a state of %d bytes takes %d", keys*valueBytes, state.written)
+		}
+	}
+	latest := 0
+	err := state.each(t.Context(), func(_ string, value []byte) error {
+		if value[0] == versions-1 {
+			latest++
+		}
+		return nil
+	})
+	if err != nil || latest != keys {
+		t.Errorf("%d of %d keys have their last value: %v", latest, keys, err)
 	}
 }
