@@ -32,10 +32,14 @@ func execAgent(
 	if err != nil {
 		return err
 	}
-	return streamAgent(ctx, k, agent, subcommand, bytes.NewReader(input), read)
+	return streamAgent(ctx, k, agent, subcommand, bytes.NewReader(input), func(output io.Reader) error {
+		ahead := readAhead(output)
+		defer ahead.close()
+		return read(ahead)
+	})
 }
 
-// streamAgent is [execAgent] with any input.
+// streamAgent is [execAgent] with any input, and with output that waits for read.
 func streamAgent(
 	ctx context.Context, k *cli.Client, agent jobs.Agent, subcommand string, input io.Reader, read func(io.Reader) error,
 ) error {

@@ -1,0 +1,79 @@
+package protect
+
+import (
+	"bufio"
+	"bytes"
+	"crypto/rand"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"testing"
+	"testing/iotest"
+	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
+)
+
+// pausedOutput accepts nothing until resume is closed, as a pager does.
+type pausedOutput struct {
+	resume chan struct{}
+	bytes.Buffer
+}
+
+func (p *pausedOutput) Write(text []byte) (int, error) {
+	select {
+	case <-p.resume:
+		return p.Buffer.Write(text)
+	case <-time.After(time.Minute):
+		return 0, errors.New("the agent waits for the reader")
+	}
+}
+
+func TestQuery_LetsTheAgentFinishWhileTheOutputIsPaused(t *testing.T) {
+	const keys = 400
+	k, out := plugintest.ClientWith(t), &pausedOutput{resume: make(chan struct{})}
+	plugintest.ServeAgents(t, k, func(_ task.Task, _ io.Reader, wire io.Writer) {
+		defer close(out.resume)
+		replies := bufio.NewWriter(wire)
+		for range keys {
+			_ = task.WriteReply(replies, task.Reply{Change: &task.Change{Value: make([]byte, 100_000)}}, true)
+		}
+		_ = task.WriteReply(replies, task.Reply{End: true}, true)
+		_ = replies.Flush()
+	})
+	err := streamQuery(t.Context(), k, jobs.Agent{}, task.Query{}, func(task.Reply) error {
+		_, err := out.Write([]byte{1})
+		return err
+	})
+	if err != nil || out.Len() != keys {
+		t.Errorf("got %d of %d keys: %v", out.Len(), keys, err)
+	}
+}
+
+func TestSpool_KeepsTheOrderAndTheError(t *testing.T) {
+	data, broken := make([]byte, 5*spoolMemory), errors.New("broken")
+	_, _ = rand.Read(data)
+	for _, directory := range []string{t.TempDir(), filepath.Join(t.TempDir(), "missing")} {
+		t.Setenv("TMPDIR", directory)
+		stream, producer := io.Pipe()
+		s, full := readAhead(io.MultiReader(stream, iotest.ErrReader(broken))), make(chan struct{})
+		go func() {
+			_, _ = producer.Write(data[:spoolMemory+1<<10])
+			close(full)
+			_, _ = producer.Write(data[spoolMemory+1<<10:])
+			_ = producer.Close()
+		}()
+		<-full
+		got, err := io.ReadAll(s)
+		if !bytes.Equal(got, data) || !errors.Is(err, broken) {
+			t.Errorf("%s: got %d of %d bytes, or other ones: %v", directory, len(got), len(data), err)
+		}
+		if left, _ := os.ReadDir(directory); len(left) > 0 {
+			t.Errorf("%s still has %v", directory, left)
+		}
+		s.close()
+	}
+}
