@@ -12,7 +12,7 @@ import (
 )
 
 // spoolMemory is how much a spool keeps in memory.
-const spoolMemory = 4 << 20
+const spoolMemory = 1 << 20
 
 // spool reads a stream ahead of a slow consumer, such as a pager. Otherwise pods/exec would time out, or drop the end
 // of the stream. Beyond spoolMemory, it uses an unlinked file, and a key that exists only in memory. If that file

@@ -35,6 +35,7 @@ func (p *pausedOutput) Write(text []byte) (int, error) {
 func TestQuery_LetsTheAgentFinishWhileTheOutputIsPaused(t *testing.T) {
 	const keys = 400
 	k, out := plugintest.ClientWith(t), &pausedOutput{resume: make(chan struct{})}
+	k.Pods.Image = "agent"
 	plugintest.ServeAgents(t, k, func(_ task.Task, _ io.Reader, wire io.Writer) {
 		defer close(out.resume)
 		replies := bufio.NewWriter(wire)
