@@ -70,7 +70,7 @@ linters:
         commands:
           list-mode: strict
           files: ["**/internal/plugin/{cli,inspect,operate,protect}/**", "!$test"]
-          allow: [$gostd, filippo.io, github.com/pmezard/go-difflib, github.com/spf13, go.etcd.io/etcd/api, go.yaml.in, golang.org, k8s.io, sigs.k8s.io,
+          allow: [$gostd, filippo.io, github.com/klauspost/compress/zstd, github.com/pmezard/go-difflib, github.com/spf13, go.etcd.io/etcd/api, go.yaml.in, golang.org, k8s.io, sigs.k8s.io,
             github.com/etcd-k8s-operator/etcd-k8s-operator/api,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/condition,

@@ -140,8 +140,9 @@ func answerInMemory(ctx context.Context, sources past.Sources, t task.Task, quer
 		return preview(plan), err
 	case task.ListDeletions:
 		return objects.Reader{Sources: sources}.Bursts(ctx, *query.Deleted)
+	default:
+		return past.Answer{}, fmt.Errorf("unknown query %q: the plugin and the operator have different versions", query.Kind)
 	}
-	return past.Answer{}, fmt.Errorf("unknown query %q: the plugin and the operator have different versions", query.Kind)
 }
 
 func preview(plan writeback.Plan) past.Answer {

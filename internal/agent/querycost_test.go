@@ -135,7 +135,7 @@ func liveHeap() int {
 	runtime.GC()
 	runtime.GC() // Pools are emptied in two steps.
 	runtime.ReadMemStats(&stats)
-	return int(stats.HeapAlloc) //nolint:gosec // No heap is that large.
+	return int(stats.HeapAlloc)
 }
 
 func (m *heapMeter) Write(p []byte) (int, error) {
@@ -192,6 +192,7 @@ func TestQuery_RepeatsChangesWithTheirPreviousValues(t *testing.T) {
 			got += fmt.Sprintf("%s(%s) ", c.Kind, c.Previous)
 		}
 	}
+	//nolint:dupword // Each word is one change.
 	if want := "create() create() update() delete() create() update() | create() update(" + widget(1) + ") create() "; err != nil || got != want {
 		t.Errorf("got %s, %v", got, err)
 	}

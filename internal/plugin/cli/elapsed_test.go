@@ -14,6 +14,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
+//nolint:dupword // Each tick is one second.
 func TestElapsedLine(t *testing.T) {
 	const line, erased = "\rWorking (3s)", "\r              \r"
 	for script, want := range map[string]string{

@@ -102,7 +102,7 @@ func TestWriteAtomically(t *testing.T) {
 		return err
 	}
 	interrupt := func() error { return context.Canceled }
-	appear := func() error { return os.WriteFile(name, []byte("other"), 0o644) } //nolint:gosec // The mode must not survive.
+	appear := func() error { return os.WriteFile(name, []byte("other"), 0o644) }
 	if expect("", false, interrupt) == nil || expect("other", false, appear) == nil || expect("other", true, interrupt) == nil {
 		t.Error("a failure was not reported")
 	}

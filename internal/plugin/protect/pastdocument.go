@@ -1,6 +1,7 @@
 package protect
 
 import (
+	"bytes"
 	"strconv"
 	"time"
 
@@ -66,7 +67,7 @@ func (a answer) document(query task.Query) pastDocument {
 }
 
 func textOrBytes(data []byte) (text *string, binary []byte) {
-	if string(appendEscaped(nil, data, documentEscapes)) == string(data) {
+	if bytes.Equal(appendEscaped(nil, data, documentEscapes), data) {
 		return new(string(data)), nil
 	}
 	return nil, data

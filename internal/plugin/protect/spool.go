@@ -67,6 +67,7 @@ func (s *spool) spill(p []byte) error {
 	if s.file == nil {
 		key, counter := make([]byte, 32), make([]byte, aes.BlockSize)
 		_, _ = rand.Read(key) // It never fails.
+		_, _ = rand.Read(counter)
 		block, err := aes.NewCipher(key)
 		if err != nil {
 			return err

@@ -160,7 +160,7 @@ func (s Sources) fromStore(ctx context.Context, revision int64) (*origin, error)
 		return nil, unarchived
 	}
 	if n := len(backups); revision == 0 && n > 0 && (unarchived != nil || backups[n-1].State.Revision > recovery.Last) {
-		return &origin{backup: &backups[n-1]}, nil
+		return &origin{backup: &backups[n-1]}, nil //nolint:nilerr // A backup needs no archive.
 	}
 	if unarchived == nil {
 		return s.fromArchive(ctx, recovery)

@@ -209,7 +209,7 @@ type runHeap []*runReader
 
 func (h *runHeap) Len() int      { return len(*h) }
 func (h *runHeap) Swap(i, j int) { (*h)[i], (*h)[j] = (*h)[j], (*h)[i] }
-func (h *runHeap) Push(r any)    { *h = append(*h, r.(*runReader)) } //nolint:forcetypeassert // Nothing else is pushed.
+func (h *runHeap) Push(r any)    { *h = append(*h, r.(*runReader)) } //nolint:errcheck // Nothing else is pushed.
 
 func (h *runHeap) Less(i, j int) bool {
 	a, b := (*h)[i], (*h)[j]

@@ -45,7 +45,7 @@ func TestTable_DoesNotGrowWithOverwrittenValues(t *testing.T) {
 	state := Sources{Scratch: t.TempDir()}.newTable()
 	defer state.close()
 	for i := range keys * versions {
-		state.put(strconv.Itoa(i%keys), bytes.Repeat([]byte{byte(i / keys)}, valueBytes)) //nolint:gosec // It is below versions.
+		state.put(strconv.Itoa(i%keys), bytes.Repeat([]byte{byte(i / keys)}, valueBytes))
 		if state.written > runGrowth*keys*valueBytes {
 			t.Fatalf("a state of %d bytes takes %d", keys*valueBytes, state.written)
 		}

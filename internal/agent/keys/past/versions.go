@@ -106,7 +106,7 @@ func packVersion(row snapshot.Row, when task.Change, withValue bool) []byte {
 	}
 	packed := binary.AppendVarint(c.Pack(make([]byte, 0, len(c.Key)+len(c.Value)+2*packedOverhead)), row.KV.Version)
 	if managers := managersOf(row.KV.Value); len(managers) > 0 {
-		encoded, _ := json.Marshal(managers) // They have only strings and times.
+		encoded, _ := json.Marshal(managers) //nolint:errchkjson // They have only strings and times.
 		packed = append(packed, encoded...)
 	}
 	return packed
