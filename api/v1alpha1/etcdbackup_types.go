@@ -103,7 +103,8 @@ type EtcdBackupSpec struct {
 	// +optional
 	SharedWith []string `json:"sharedWith,omitempty"`
 
-	// Encryption encrypts the backup. If both encryption and store are unset, it defaults to the cluster's spec.backup.encryption.
+	// Encryption encrypts the backup. It defaults to the cluster's spec.backup.encryption for a backup of that cluster, and
+	// for any backup without a store of its own. An empty list of recipients turns it off.
 	// +optional
 	Encryption *BackupEncryption `json:"encryption,omitempty"`
 

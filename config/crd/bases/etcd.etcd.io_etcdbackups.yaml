@@ -302,8 +302,9 @@ spec:
                 - Retain
                 type: string
               encryption:
-                description: Encryption encrypts the backup. If both encryption and
-                  store are unset, it defaults to the cluster's spec.backup.encryption.
+                description: |-
+                  Encryption encrypts the backup. It defaults to the cluster's spec.backup.encryption for a backup of that cluster, and
+                  for any backup without a store of its own. An empty list of recipients turns it off.
                 properties:
                   identitySecret:
                     description: IdentitySecret contains a matching private key in

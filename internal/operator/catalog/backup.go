@@ -67,7 +67,8 @@ func (b Backup) clusterStore() *v1alpha1.BackupStore {
 
 // Encryption is how it is to be encrypted; nil if it is not.
 func (b Backup) Encryption() *v1alpha1.BackupEncryption {
-	if b.Spec.Encryption == nil && b.clusterStore() != nil {
+	ofCluster := b.HasCluster() && b.Cluster.EtcdCluster != nil && b.Cluster.Spec.Backup != nil
+	if b.Spec.Encryption == nil && (ofCluster || b.clusterStore() != nil) {
 		return b.Cluster.Spec.Backup.Encryption
 	}
 	return b.Spec.Encryption

@@ -359,7 +359,7 @@ spec:
                     type: object
                   encryption:
                     description: |-
-                      Encryption encrypts backups and the archive. It also applies to EtcdBackups without a store of their own. To turn it
+                      Encryption encrypts backups and the archive. It is also the default for the cluster's EtcdBackups. To turn it
                       off, set recipients to an empty list.
                     properties:
                       identitySecret:
