@@ -32,13 +32,14 @@ jobs:
           # The linter and apidiff compare with earlier commits.
           fetch-depth: 0
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: .cache/programs
-          key: lint-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/tools/**/go.mod', 'hack/tools/**/go.sum') }}
-          restore-keys: lint-${{ runner.os }}-
+          key: lint-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/tools/**/go.mod', 'hack/tools/**/go.sum') }}
+          restore-keys: lint-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - run: make lint
       - run: make vet vet-darwin
       - run: make verify-api
@@ -50,13 +51,14 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: .cache/programs
-          key: generated-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/tools/**/go.mod', 'hack/tools/**/go.sum') }}
-          restore-keys: generated-${{ runner.os }}-
+          key: generated-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/tools/**/go.mod', 'hack/tools/**/go.sum') }}
+          restore-keys: generated-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - run: make verify-generated
       - name: Modules are tidy
         run: |
@@ -124,17 +126,26 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
+          cache: false # It would be shared with jobs that compile less.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
-          path: .cache/programs
-          key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
-          restore-keys: programs-${{ runner.os }}-
+          path: |
+            .cache/programs
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
+          restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
       - name: Tests and chart, as root because they create network namespaces
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make coverage verify-chart
+        run: >-
+          sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
+          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make coverage verify-chart
+      - name: Let the runner save what root has cached
+        run: sudo chown -R "$USER" .cache/programs ~/.cache/go-build ~/go/pkg/mod
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -151,15 +162,24 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
+          cache: false # It would be shared with jobs that compile less.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
-          path: .cache/programs
-          key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
-          restore-keys: programs-${{ runner.os }}-
+          path: |
+            .cache/programs
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
+          restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Tests, as root because they create network namespaces
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make test-e2e
+        run: >-
+          sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
+          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make test-e2e
+      - name: Let the runner save what root has cached
+        run: sudo chown -R "$USER" .cache/programs ~/.cache/go-build ~/go/pkg/mod
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -173,17 +193,26 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
+          cache: false # It would be shared with jobs that compile less.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
-          path: .cache/programs
-          key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
-          restore-keys: programs-${{ runner.os }}-
+          path: |
+            .cache/programs
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
+          restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
       - name: Tests, as root because they create network namespaces
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" CI=true GOFLAGS=-buildvcs=false make test-rest
+        run: >-
+          sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
+          CI=true GOFLAGS=-buildvcs=false make test-rest
+      - name: Let the runner save what root has cached
+        run: sudo chown -R "$USER" .cache/programs ~/.cache/go-build ~/go/pkg/mod
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:

@@ -45,13 +45,19 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        id: go
         with:
           go-version: ${{ env.GO }}
-      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+          cache: false # It would be shared with jobs that compile less.
+      # A cache for each shard would displace the others. The job rest of ci.yml builds most of the same binaries.
+      - uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
-          path: .cache/programs
-          key: programs-${{ runner.os }}-${{ hashFiles('hack/build.sh', 'go.mod', 'hack/**/go.mod', 'hack/**/go.sum') }}
-          restore-keys: programs-${{ runner.os }}-
+          path: |
+            .cache/programs
+            ~/.cache/go-build
+            ~/go/pkg/mod
+          key: rest-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
+          restore-keys: rest-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         if: startsWith(matrix.shard, 'integration')
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
@@ -59,7 +65,9 @@ jobs:
         env:
           TARGET: ${{ matrix.target }}
           SHARD: ${{ matrix.shard }}
-        run: sudo env "PATH=$PATH" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE" "TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}" GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
+        run: >-
+          sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
+          "TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}" GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:

@@ -1,6 +1,8 @@
 package docs
 
 import (
+	"io/fs"
+	"os"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -32,6 +34,28 @@ func TestCIRun_CoversEachTargetOfTheWorkflow(t *testing.T) {
 		if !slices.Contains(covered, target) {
 			t.Errorf("ci.yml runs make %s: run it in .ci/run too, or list it there with a reason", target)
 		}
+	}
+}
+
+func TestDependabot_AllowsEachIndirectTool(t *testing.T) {
+	config, checked := read(t, ".github/dependabot.yml"), 0
+	indirect := regexp.MustCompile(`(?m)(\S+) v\S+ // indirect$`)
+	modules, _ := fs.Glob(os.DirFS(root), "hack/*/go.mod")
+	nested, _ := fs.Glob(os.DirFS(root), "hack/*/*/go.mod")
+	for _, path := range slices.Concat(modules, nested) {
+		file := read(t, path)
+		tools := strings.Join(regexp.MustCompile(`(?m)^tool (\([^)]*|.*)`).FindAllString(file, -1), "\n") + "\n"
+		for _, module := range indirect.FindAllStringSubmatch(file, -1) {
+			if !regexp.MustCompile(`\s` + regexp.QuoteMeta(module[1]) + `[/\n]`).MatchString(tools) {
+				continue
+			}
+			if checked++; !strings.Contains(config, "dependency-name: "+module[1]+"}") {
+				t.Errorf("%s has the tool %s: allow it in dependabot.yml", path, module[1])
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no module has a tool")
 	}
 }
 
