@@ -76,4 +76,3 @@ nav:
       - development/testing.md
       - development/benchmarks.md
       - development/releases.md
-      - development/named-bugs.md

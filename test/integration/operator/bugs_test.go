@@ -20,7 +20,7 @@ import (
 )
 
 // The tests of this file are bugs that other operators had, as far as they need real processes to show. The numbers are
-// those of the issues. docs/development/named-bugs.md says how such bugs are avoided.
+// those of the issues.
 
 // TestBugVolumeOfANewMemberDeleted: zookeeper-operator#314, cassandra-operator#407. Down and up again at once: what is done
 // for the smaller size must not hit the members of the larger one.
