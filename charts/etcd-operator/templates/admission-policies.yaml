@@ -22,7 +22,8 @@ spec:
     - name: restore
       expression: oldObject.metadata.?annotations[?'etcd.etcd.io/restore'].orValue('')
   validations:
-    - expression: "!has(oldObject.spec.deletionProtection) || oldObject.spec.deletionProtection != 'Enabled'"
+    # A terminating namespace loses the members and their volumes anyway, and the EtcdCluster would keep it from being recreated.
+    - expression: "!has(oldObject.spec.deletionProtection) || oldObject.spec.deletionProtection != 'Enabled' || namespaceObject.status.phase == 'Terminating'"
       messageExpression: >-
         'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name +
         ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first'

@@ -74,6 +74,15 @@ func TestProtectedNamespaces(t *testing.T) {
 			t.Fatalf("it is not protected any more: %v", remove("precious"))
 		}
 	}
+
+	// A sync enables the protection again while the namespace is being deleted.
+	kubectl(t, "delete", "namespace", "precious", "--wait=false")
+	kubectl(t, "patch", "etcdcluster", "b", "--namespace", "precious", "--type", "merge", "--patch", `{"spec":{"deletionProtection":"Enabled"}}`)
+	for deadline := time.Now().Add(time.Minute); api().Delete(t.Context(), protected, client.DryRunAll) != nil; time.Sleep(200 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("the namespace cannot finish terminating: %v", api().Delete(t.Context(), protected, client.DryRunAll))
+		}
+	}
 }
 
 // TestAnnotations: the chart's policies warn of an annotation that nobody reads, and refuse to take the one that keeps clients from a mirror away with all
