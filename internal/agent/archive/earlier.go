@@ -33,8 +33,8 @@ func inEarlierArchive(ctx context.Context, s objectstore.Store, c snapshot.Clust
 		if slices.ContainsFunc(all, func(h history) bool {
 			return slices.ContainsFunc(h.bases, func(b base) bool { return t.reachable(b, h.chain(b)) })
 		}) {
-			return fmt.Errorf("%w for this cluster, but for the earlier cluster %s. Select that archive by restoring with --backup and one of its EtcdBackups, "+
-				"which this command lists: %s", ErrUnrecoverable, earlier.Folder(), kubectl.Cluster(c.Namespace, c.Name).ListBackups())
+			return fmt.Errorf("%w for this cluster, but for the earlier cluster %s. Select that archive with one of its EtcdBackups, in --backup of a restore "+
+				"or as the argument of a download. This command lists them: %s", ErrUnrecoverable, earlier.Folder(), kubectl.Cluster(c.Namespace, c.Name).ListBackups())
 		}
 	}
 	return nil
