@@ -384,7 +384,7 @@ func TestAClusterWaitsForCertManager(t *testing.T) {
 	s.operate()
 	s.setPassword("app-password", "any")
 	s.create(s.demo(1, secured, issuedBy("clients", "peers"), func(spec *v1alpha1.EtcdClusterSpec) {
-		spec.Security.Auth.Users = []v1alpha1.AuthUser{withPassword("app")}
+		spec.Security.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthDisabled, Users: []v1alpha1.AuthUser{withPassword("app")}}
 	}))
 	s.says("Degraded", "CertificateSourceNotReady", "Secret demo-server-tls-issued", "CertificateRequest demo-server-tls-1",
 		`Ready is False: Referenced "Issuer" not found: issuer.cert-manager.io "clients" not found`)
