@@ -357,6 +357,11 @@ type EtcdRestoreStatus struct {
 	// +optional
 	AuthRevision int64 `json:"authRevision,omitempty"`
 
+	// EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. Data with
+	// this revision is not raised to authRevision, because no JWT was revoked since.
+	// +optional
+	EarlierAuthRevision int64 `json:"earlierAuthRevision,omitempty"`
+
 	// DropsRemovedUsers reports that users and roles removed from the cluster's spec since the backup are not restored.
 	// +optional
 	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`

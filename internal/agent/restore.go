@@ -31,7 +31,7 @@ func (a Agent) target(t task.Task) snapshot.Target {
 		Restore: t.Restore.ID, First: t.Restore.First, Data: a.path(task.Data, "data"), Member: t.Restore.Member, InitialCluster: map[string][]string{},
 		// The cluster is another one than before, and than any that another restore makes.
 		Token: t.Restore.ID, BumpRevision: t.Restore.BumpRevision, RaiseTo: t.Restore.RaiseTo, DisableAuth: t.Restore.DisableAuth, Etcdutl: a.program("etcdutl"),
-		RefuseAuth: t.Restore.RefuseAuth, AuthRevision: t.Restore.AuthRevision,
+		RefuseAuth: t.Restore.RefuseAuth, AuthRevision: t.Restore.AuthRevision, EarlierAuthRevision: t.Restore.EarlierAuthRevision,
 	}
 	for member, url := range t.Restore.InitialCluster {
 		target.InitialCluster[member] = []string{url}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strconv"
 	"testing"
 	"time"
 
@@ -161,5 +162,31 @@ func TestRestore_RevokedJWTsStayRevoked(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestRestore_KeepsJWTsOnlyIfUsersAreUnchanged(t *testing.T) {
+	m := newProtectedMember(t, "3.6")
+	token := m.login(t)
+	for i, want := range []error{nil, rpctypes.ErrAuthOldRevision} {
+		if want != nil {
+			if _, err := m.root.UserChangePassword(t.Context(), "root", "test"); err != nil {
+				t.Fatal(err)
+			}
+		}
+		status, err := m.root.AuthStatus(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		m.Stop(t)
+		restore := task.Restore{ID: strconv.Itoa(i), AuthRevision: 1_800_000_000_000_000, EarlierAuthRevision: status.AuthRevision}
+		if err := m.do(t, task.Fill, "protected", restore); err != nil {
+			t.Fatal(err)
+		}
+		m.Start(t)
+		m.login(t)
+		if err := m.write(t, token); !errors.Is(err, want) {
+			t.Errorf("after restore %d: got %v, want %v", i, err, want)
+		}
 	}
 }

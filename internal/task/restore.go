@@ -24,6 +24,8 @@ type Restore struct {
 	RefuseAuth bool `json:"refuseAuth,omitempty"`
 	// AuthRevision is the value that the revision of users and roles is raised to; 0 leaves it unchanged.
 	AuthRevision uint64 `json:"authRevision,omitempty"`
+	// EarlierAuthRevision is the revision of users and roles that restored data keeps if it has it; 0 for none.
+	EarlierAuthRevision uint64 `json:"earlierAuthRevision,omitempty"`
 	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.
 	Declared *Declared `json:"declared,omitempty"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.

@@ -22,7 +22,7 @@ var ErrProtected = errors.New("the data requires authentication")
 
 // adaptAuth applies the authentication settings of a restore to a database.
 func (r restoration) adaptAuth(tx *bbolt.Tx) error {
-	if err := raiseAuthRevision(tx, r.authRevision); err != nil {
+	if err := raiseAuthRevision(tx, r.authRevision, r.earlierAuthRevision); err != nil {
 		return err
 	}
 	auth := tx.Bucket(authBucket)
@@ -39,11 +39,12 @@ func (r restoration) adaptAuth(tx *bbolt.Tx) error {
 	return nil
 }
 
-// raiseAuthRevision raises the revision of users and roles to at least floor. etcd rejects a JWT with a lower revision.
+// raiseAuthRevision raises the revision of users and roles to at least floor, unless it equals a kept one
+// other than 0. etcd rejects a JWT with a lower revision.
 //
 // The low bits of the old revision are added. A member that has yet to apply a change of users from its WAL must
 // reach the same revision as the others, because each member decides on its own whether a write is permitted.
-func raiseAuthRevision(tx *bbolt.Tx, floor uint64) error {
+func raiseAuthRevision(tx *bbolt.Tx, floor, kept uint64) error {
 	const lowBits = 1<<20 - 1
 	if floor == 0 {
 		return nil
@@ -56,7 +57,7 @@ func raiseAuthRevision(tx *bbolt.Tx, floor uint64) error {
 	if value := auth.Get(authRevisionKey); len(value) == 8 {
 		old = binary.BigEndian.Uint64(value)
 	}
-	if old >= floor {
+	if old >= floor || old == kept && kept != 0 {
 		return nil
 	}
 	return auth.Put(authRevisionKey, binary.BigEndian.AppendUint64(nil, floor+old&lowBits))
@@ -75,7 +76,7 @@ func RaiseAuthRevision(t Target) error {
 	options := &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType}
 	db, err := bbolt.Open(path, 0o600, options)
 	if err == nil {
-		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.AuthRevision) }), db.Close())
+		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.AuthRevision, 0) }), db.Close())
 	}
 	if err != nil {
 		return fmt.Errorf("raising the auth revision of %s: %w", t.Member, err)

@@ -49,6 +49,9 @@ type Target struct {
 	RefuseAuth bool
 	// AuthRevision, unless it is 0, is the lowest revision of users and roles afterwards. It invalidates all earlier JWTs.
 	AuthRevision uint64
+	// EarlierAuthRevision is the cluster's revision of users and roles before the restore, or 0. A backup with this
+	// revision keeps it, because no JWT was revoked since. Some clients do not log in again when theirs is outdated.
+	EarlierAuthRevision uint64
 	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
 	Declared *task.Declared
 	// Etcdutl is the program of the minor that the cluster will have.
@@ -178,6 +181,7 @@ func (t Target) fill(ctx context.Context, from Source) error {
 	restoration := restoration{
 		etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump,
 		disableAuth: t.DisableAuth, authDisabled: t.AuthDisabled, refuseAuth: t.RefuseAuth, authRevision: t.AuthRevision,
+		earlierAuthRevision: t.EarlierAuthRevision,
 	}
 	if err := restoration.run(ctx, database, t.dataFolders()[0].staged); err != nil {
 		return fmt.Errorf("etcdutl cannot restore %s: %w", from.Name, err)

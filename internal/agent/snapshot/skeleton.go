@@ -25,9 +25,9 @@ type restoration struct {
 	// disableAuth turns authentication off. If it was on, authDisabled is called, unless that is nil.
 	disableAuth  bool
 	authDisabled func()
-	// refuseAuth and authRevision are as in [Target].
-	refuseAuth   bool
-	authRevision uint64
+	// refuseAuth, authRevision and earlierAuthRevision are as in [Target].
+	refuseAuth                        bool
+	authRevision, earlierAuthRevision uint64
 }
 
 // MakeData makes a data directory of a database, which becomes part of it. The arguments are those of etcdutl snapshot restore that say whose it is.

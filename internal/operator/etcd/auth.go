@@ -50,6 +50,23 @@ func (p *Pool) AuthStatus(ctx context.Context, address string) (enabled bool, re
 	return enabled, revision, err
 }
 
+// AuthRevision returns the revision of users and roles, or 0 if authentication is disabled or no quorum responds.
+func AuthRevision(ctx context.Context, endpoints []Endpoint) int64 {
+	pool := NewPool()
+	defer pool.Close()
+	pool.SetCredentials(endpoints)
+	for _, s := range pool.Observe(ctx, endpoints).Statuses {
+		if !s.Answered || s.LeaderID == "" {
+			continue
+		}
+		endpoint := endpoints[slices.IndexFunc(endpoints, func(e Endpoint) bool { return e.Member == s.Member })]
+		if enabled, revision, err := pool.AuthStatus(ctx, endpoint.Address); err == nil && enabled {
+			return int64(revision) //nolint:gosec // It is at most the time in microseconds.
+		}
+	}
+	return 0
+}
+
 // ReadAuth reads users and roles, unless etcd asks clients who they are and nothing has changed. It tries the passwords of users that
 // are there.
 func (p *Pool) ReadAuth(ctx context.Context, address string, question AuthQuestion) (state.AuthStore, error) {

@@ -137,7 +137,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 	agent.Task = task.Task{Kind: task.Kind(key.Kind), OperatorVersion: r.Agents.Version, Restore: &task.Restore{
 		ID: string(r.UID), Member: member, InitialCluster: r.PeerURLs, WAL: r.SeparateWAL[member], BumpRevision: uint64(max(r.BumpRevision(), 0)),
 		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
-		AuthRevision: uint64(max(r.Status.AuthRevision, 0)),
+		AuthRevision: uint64(max(r.Status.AuthRevision, 0)), EarlierAuthRevision: uint64(max(r.Status.EarlierAuthRevision, 0)),
 	}}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restoreplan.Compare {

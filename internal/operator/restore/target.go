@@ -70,6 +70,10 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 	if revives {
 		observed.Cluster.QuorumAnswers = r.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
+	mayRollBack := phase == v1alpha1.RestorePhaseComparing || phase == v1alpha1.RestorePhaseRestored
+	if (stops && !revives || mayRollBack && observed.Recorded.EarlierAuthRevision != 0) && c.Status.Auth != nil {
+		observed.Cluster.AuthRevision = etcd.AuthRevision(ctx, r.Endpoints(ctx, r.Reader, c))
+	}
 	noVolumes := observed.Cluster.AwaitsFirstData && phase != v1alpha1.RestorePhaseFilling
 	if noVolumes || slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseBackingUp, v1alpha1.RestorePhaseStarting,
 		v1alpha1.RestorePhaseComparing, v1alpha1.RestorePhaseRestored}, phase) || phase.Finished() {

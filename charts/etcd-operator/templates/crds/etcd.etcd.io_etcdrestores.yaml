@@ -735,6 +735,12 @@ spec:
                 description: DropsRemovedUsers reports that users and roles removed
                   from the cluster's spec since the backup are not restored.
                 type: boolean
+              earlierAuthRevision:
+                description: |-
+                  EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. Data with
+                  this revision is not raised to authRevision, because no JWT was revoked since.
+                format: int64
+                type: integer
               earlierClusterID:
                 description: EarlierClusterID is the etcd cluster ID before the restore.
                 maxLength: 32

@@ -59,7 +59,8 @@ func (o Observation) unseenAuthRevision() int64 { return o.Now.UnixMicro() }
 // rollBackAuthRevision is the revision of users and roles for the earlier data in a rollback, or 0 to leave it
 // unchanged. Unless the members were frozen, one of them could reject a write in its WAL that the others have applied.
 func (o Observation) rollBackAuthRevision() int64 {
-	if !o.served() || o.Recorded.EarlierRevision == 0 {
+	noneRevoked := o.Cluster.AuthRevision != 0 && o.Cluster.AuthRevision == o.Recorded.EarlierAuthRevision
+	if !o.served() || o.Recorded.EarlierRevision == 0 || noneRevoked {
 		return 0
 	}
 	return o.unseenAuthRevision()

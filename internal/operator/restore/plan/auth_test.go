@@ -40,6 +40,21 @@ func TestProtectedData_WaitsForTheAuthMode(t *testing.T) {
 	}
 }
 
+func TestAuthRevision_StaysInARollbackIfNoTokenWasRevoked(t *testing.T) {
+	for _, c := range []struct {
+		atStop, atRollback int64
+		raised             bool
+	}{{7, 7, false}, {7, 8, true}, {7, 0, true}, {0, 0, true}} {
+		w := newWorld(t, func(o *Observation) { o.Bump, o.Completion, o.Cluster.AuthRevision = 1_000_000_000, Manual, c.atStop })
+		w.settle()
+		w.Cluster.AuthRevision, w.Completion = c.atRollback, RollBackNow
+		w.ends(v1alpha1.RestorePhaseRolledBack, before)
+		if r := w.Recorded; r.EarlierAuthRevision != c.atStop || (r.AuthRevision != 0) != c.raised {
+			t.Errorf("%+v: recorded %d, and raised to %d", c, r.EarlierAuthRevision, r.AuthRevision)
+		}
+	}
+}
+
 func TestAuthRevision_RisesWithEachRestoreAndRollback(t *testing.T) {
 	first := newCluster(t)
 	began := first.Now.UnixMicro()
