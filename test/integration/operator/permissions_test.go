@@ -386,6 +386,7 @@ func (s *scene) backUp(k secrets) {
 	s.becomes("kept", "Completed", "Verified", metav1.ConditionTrue)
 	twin := s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "mistyped"}}
+		authOff(spec)
 	})
 	twin.Name = "twin"
 	s.create(twin)
