@@ -3,6 +3,8 @@
 package operator
 
 import (
+	"slices"
+
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -36,5 +38,34 @@ func (s *scene) checkRequestedDrill(release string) {
 	s.kubectlEtcd("drill", "demo", "--wait", "--timeout", longPatience.String())
 	if drill := s.drillIs(drillplan.Succeeded, "1 key").Drill; drill.Request == "recorded" {
 		s.Errorf("the new request has started no drill: %+v", drill)
+	}
+}
+
+// prepareChosenDrill completes a drill of a backup that the request names.
+func (s *scene) prepareChosenDrill(release string) {
+	store := s.store()
+	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} })
+	s.put("written/then", "by "+release)
+	s.backup("chosen")
+	s.becomes("chosen", "Completed", "Verified", metav1.ConditionTrue)
+	s.kubectlEtcd("drill", "demo", "--backup", "chosen", "--wait", "--timeout", longPatience.String())
+	s.noDrill()
+	s.sealed()
+}
+
+// checkChosenDrill checks that the cluster and the backup keep the result, and that the drill is not repeated.
+func (s *scene) checkChosenDrill(release string) {
+	results := func() []*v1alpha1.DrillStatus {
+		backup := &v1alpha1.EtcdBackup{}
+		s.get("chosen", backup)
+		return []*v1alpha1.DrillStatus{s.cluster().Status.Backup.ChosenDrill, backup.Status.LastDrill}
+	}
+	recorded := results()
+	if slices.Contains(recorded, nil) {
+		s.Fatalf("the recording lacks a result: %+v", recorded)
+	}
+	s.takeOver(release, func() { s.settled() })
+	if diff := cmp.Diff(recorded, results()); diff != "" {
+		s.Errorf("the results have changed; - before, + after the upgrade of the operator:\n%s", diff)
 	}
 }

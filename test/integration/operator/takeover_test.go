@@ -65,6 +65,9 @@ var samples = []sample{
 	{"drill", "requested-drill.tar.gz", (*scene).prepareRequestedDrill, (*scene).checkRequestedDrill},
 	{"quota", "kept-configured-quota.tar.gz", (*scene).prepareKeptConfiguredQuota, (*scene).checkKeptQuota},
 	{"default", "kept-default-quota.tar.gz", (*scene).prepareKeptDefaultQuota, (*scene).checkKeptQuota},
+	{"key", "key-history.tar.gz", (*scene).prepareKeyHistory, (*scene).checkKeyHistory},
+	{"tokens", "restore-with-tokens.tar.gz", (*scene).prepareRestoreWithTokens, (*scene).checkRestoreWithTokens},
+	{"chosen", "chosen-drill.tar.gz", (*scene).prepareChosenDrill, (*scene).checkChosenDrill},
 }
 
 func (s sample) namespace(release string) string {
