@@ -15,6 +15,13 @@ import (
 // Write is a Secret that has to be written. Before is how it was read; nil if there was none.
 type Write struct{ Secret, Before *corev1.Secret }
 
+// Allows reports whether a stage of a CA rotation has the CA that it needs. The Secrets alone do not show that: a CA counts
+// as the next one while a pod runs that does not trust it, such as the pod of a removed member.
+func (p *Plane) Allows(change state.CertificateChange) bool {
+	needsNext := change == state.TrustAuthority || change == state.UseAuthority
+	return p.HasNext && change != state.DropOldAuthorities || !p.HasNext && !needsNext
+}
+
 // Change returns the Secrets that have to be written for a change, in their order: if only some of them are written, the rest is still due.
 func (p *Plane) Change(change state.CertificateChange) ([]Write, error) {
 	switch change {

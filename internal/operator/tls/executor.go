@@ -30,6 +30,8 @@ func WriteCertificates(ctx context.Context, w *kube.Writer, c resources.Cluster,
 		return &kube.StaleError{What: fmt.Sprintf("an earlier cluster with this name still has members or %s certificates", step.Plane)}
 	case plane.Version != step.Version, step.Change == state.ReplaceExpiredCA && !plane.CanReplaceCA:
 		return &kube.StaleError{What: fmt.Sprintf("the %s certificates have changed", step.Plane)}
+	case !plane.Allows(step.Change):
+		return &kube.StaleError{What: fmt.Sprintf("the running members trust other %s CAs than were observed", step.Plane)}
 	}
 	writes, err := plane.Change(step.Change)
 	if err != nil {

@@ -637,3 +637,24 @@ func TestPeerURLMoves(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// The plan can see a next CA that the executor does not, while the pod of a removed member is going away.
+func TestRotationStage_NeedsItsCA(t *testing.T) {
+	o, s := secured(), executortest.NewServer(t)
+	settle(t, s, o, state.PlanePeer)
+	before := readPlane(t, s, o, state.PlanePeer).Version
+	for _, change := range []state.CertificateChange{state.UseAuthority, state.TrustAuthority} {
+		if err := applyChange(t, s, o, state.PlanePeer, change); !executortest.IsStale(err) {
+			t.Fatalf("%s without a next CA: %v", change, err)
+		}
+	}
+	if after := readPlane(t, s, o, state.PlanePeer); after.Version != before || after.Authority == nil {
+		t.Errorf("the Secrets have changed: %+v", after.Plane)
+	}
+	if err := applyChange(t, s, o, state.PlanePeer, state.MakeAuthority); err != nil {
+		t.Fatal(err)
+	}
+	if err := applyChange(t, s, o, state.PlanePeer, state.DropOldAuthorities); !executortest.IsStale(err) {
+		t.Errorf("dropping the old CAs before the next one signs: %v", err)
+	}
+}
