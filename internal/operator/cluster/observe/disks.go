@@ -57,13 +57,11 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 		switch {
 		case metrics.Disk.Learner:
 			delete(all, name)
-		case t.restartedWhileSlow(metrics.Disk): // A restart does not make a disk faster.
+		case t.restartedWhileSlow(metrics.Disk), t != nil && t.readAt.IsZero(): // A restart does not make a disk faster.
 			t.last, t.readAt, t.lastSlow, t.stuckSince = metrics.Disk, now, now, time.Time{}
 		case t == nil || metrics.Disk.ResetSince(t.last) || now.Before(t.readAt): // It is new, or has restarted.
-			all[name] = &diskTracker{Disk: state.Disk{Member: name}, last: metrics.Disk, readAt: now}
-			if slices.Contains(excluded, name) {
-				all[name].State, all[name].Since, all[name].lastSlow = state.DiskRecovering, now, now
-			}
+			all[name] = newDiskTracker(name, slices.Contains(excluded, name), now)
+			all[name].last, all[name].readAt = metrics.Disk, now
 		default:
 			windows[name] = metrics.Disk.Since(t.last)
 		}
@@ -88,6 +86,20 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 			delete(all, name)
 		}
 	}
+	for _, name := range excluded {
+		if _, answered := read[name]; !answered && all[name] == nil { // A reading that has failed is no sign of a recovery.
+			all[name] = newDiskTracker(name, true, now)
+		}
+	}
+}
+
+// newDiskTracker returns a tracker that has no reading yet.
+func newDiskTracker(member string, wasSlow bool, now time.Time) *diskTracker {
+	t := &diskTracker{Disk: state.Disk{Member: member}}
+	if wasSlow {
+		t.State, t.Since, t.lastSlow = state.DiskRecovering, now, now
+	}
+	return t
 }
 
 // recordReady remembers which processes have finished starting. A restarted member can stall before its first reading.
