@@ -11,7 +11,7 @@ import (
 
 // Objects are the supporting objects of a cluster, in the order in which they are applied.
 func (c Cluster) Objects() []client.Object {
-	objects := []client.Object{c.Settings().configMap(), c.peerService(), c.clientService()}
+	objects := []client.Object{c.Settings().Object(), c.peerService(), c.clientService()}
 	for _, member := range c.MemberServices.Wanted {
 		objects = append(objects, c.MemberService(member))
 	}

@@ -25,10 +25,10 @@ type Settings struct {
 	SkipsInitialCheck bool
 }
 
-// configMap brings spec.config to etcd, as the environment variables that it reads: snapshot-count is ETCD_SNAPSHOT_COUNT
+// Object brings spec.config to etcd, as the environment variables that it reads: snapshot-count is ETCD_SNAPSHOT_COUNT
 // (https://etcd.io/docs/v3.6/op-guide/configuration/). It is immutable and named by its content: a member keeps the settings that it was
 // rolled to, also when it restarts by itself while others are rolled.
-func (c Settings) configMap() *corev1.ConfigMap { return c.configMapWith(c.settings()) }
+func (c Settings) Object() *corev1.ConfigMap { return c.configMapWith(c.settings()) }
 
 func (c Settings) configMapWith(settings map[string]string) *corev1.ConfigMap {
 	immutable := true

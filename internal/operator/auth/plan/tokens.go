@@ -19,6 +19,15 @@ func TokenKeyActions(t state.Tokens) []state.Action {
 	return []state.Action{WriteAuthSecret{Name: t.SecretDue}}
 }
 
+// SecretActions writes the Secrets with the signing key and with generated passwords, where that is due.
+func SecretActions(auth state.Auth) []state.Action {
+	actions := TokenKeyActions(auth.Tokens)
+	for _, name := range auth.SecretsDue {
+		actions = append(actions, WriteAuthSecret{Name: name})
+	}
+	return actions
+}
+
 // TokenKeyStatus returns the pending work on the signing key, or the problem that prevents it.
 func TokenKeyStatus(t state.Tokens) reporting.Problem {
 	if t.Lost {

@@ -69,10 +69,24 @@ func (w *Executor) applyMember(ctx context.Context, o observe.Observed, step pla
 			return err
 		}
 	}
+	set, settings := c.StatefulSet(memberOf(step)), (*corev1.ConfigMap)(nil)
 	if step.Revision != "" {
-		return w.applyAtRevision(ctx, c, step)
+		revision, err := w.readRevision(ctx, c, step)
+		if err != nil {
+			return err
+		}
+		set, settings = c.StatefulSetAt(revision, memberOf(step))
 	}
-	return w.Apply(ctx, c, c.StatefulSet(memberOf(step)))
+	// The default settings of a member whose WAL is elsewhere than the spec says are not among the cluster's objects.
+	if own := c.Settings().ConfigMap(); own != o.Desired.Settings().ConfigMap() && own == (resources.Revision{StatefulSet: set}).SettingsName() {
+		settings = c.Settings().Object()
+	}
+	if settings != nil {
+		if err := w.Apply(ctx, c, settings); err != nil {
+			return err
+		}
+	}
+	return w.Apply(ctx, c, set)
 }
 
 // liveCluster reads the EtcdCluster without the cache, and checks that the step still fits it.
@@ -393,6 +407,14 @@ func setRetained(claim *corev1.PersistentVolumeClaim, c resources.Cluster, kept 
 }
 
 func (w *Executor) deleteConfig(ctx context.Context, c resources.Cluster, step plan.DeleteConfig) error {
+	// The cache may show a ConfigMap before the StatefulSet that it was created for.
+	members, err := inventory.MemberPodSpecs(ctx, w.Live, c)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(members, func(pod corev1.PodSpec) bool { return slices.Contains(inventory.ConfigsOf(pod), step.Config.Name) }) {
+		return &kube.StaleError{What: fmt.Sprintf("ConfigMap %s is in use", step.Config.Name)}
+	}
 	config := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: step.Config.Name}}
 	return w.DeleteExactly(ctx, "ConfigMap", config, types.UID(step.Config.UID))
 }

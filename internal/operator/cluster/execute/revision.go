@@ -16,21 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-// applyAtRevision applies a member's StatefulSet with a current revision instead of the spec.
-func (w *Executor) applyAtRevision(ctx context.Context, c resources.Cluster, step plan.ApplyMember) error {
-	revision, err := w.readRevision(ctx, c, step)
-	if err != nil {
-		return err
-	}
-	set, settings := c.StatefulSetAt(revision, memberOf(step))
-	if settings != nil {
-		if err := w.Apply(ctx, c, settings); err != nil {
-			return err
-		}
-	}
-	return w.Apply(ctx, c, set)
-}
-
 // readRevision reads a current revision from the API server, without the fields that other clients have added.
 func (w *Executor) readRevision(ctx context.Context, c resources.Cluster, step plan.ApplyMember) (resources.Revision, error) {
 	r := resources.Revision{StatefulSet: &appsv1.StatefulSet{}, Settings: &corev1.ConfigMap{}}

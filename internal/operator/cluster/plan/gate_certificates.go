@@ -24,13 +24,13 @@ func certificates(v *state.View) (Plan, bool) {
 		case plane.EarlierLeaving:
 			return Plan{Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: AwaitingOldCertificates}}, true
 		case plane.LostSecrets != "":
-			return Plan{Blocked: tlsplan.LostProblem(v, plane)}, true
+			return Plan{Actions: applyRetention(v), Blocked: tlsplan.LostProblem(v, plane)}, true
 		case !plane.Problem.IsZero() && needed:
-			return Plan{Blocked: plane.Problem}, true
+			return Plan{Actions: applyRetention(v), Blocked: plane.Problem}, true
 		case change == "" && !plane.Source.IsZero() && plane.Trust == state.TrustMissing:
-			return Plan{Blocked: plane.Source}, true
+			return Plan{Actions: applyRetention(v), Blocked: plane.Source}, true
 		case change == "" && plane.CertificateMissing && !plane.Expired.IsZero():
-			return Plan{Blocked: tlsplan.ExpiredProblem(v, plane)}, true
+			return Plan{Actions: applyRetention(v), Blocked: tlsplan.ExpiredProblem(v, plane)}, true
 		}
 		shut = shut || needed && change != ""
 	}

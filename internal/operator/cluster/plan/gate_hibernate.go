@@ -35,7 +35,7 @@ func hibernate(v *state.View) (Plan, bool) {
 	if away := OutOfReach(v); !away.IsZero() && spec.Restore == "" {
 		p.Progress.Cause = away.Message
 	}
-	p.Actions = markVolumes(v)
+	p.Actions = applyRetention(v)
 	for _, m := range slices.Concat(v.ClusterMembers, v.Leftovers) {
 		if m.Workload.Exists() && !m.Workload.Stopped && (len(unmarked(v, m)) == 0 || spec.Restore != "") {
 			p.Actions = append(p.Actions, applyMember(v, m))
@@ -48,7 +48,7 @@ func hibernate(v *state.View) (Plan, bool) {
 // removed, and so are alarms whose cause is gone. All that depends on how many of them there are to be waits.
 func servesOn(v *state.View, why reporting.Problem) Plan {
 	p := writeCertificates(v)
-	p.Actions, p.Blocked = append(p.Actions, compact(v)...), why
+	p.Actions, p.Blocked = slices.Concat(p.Actions, applyRetention(v), compact(v)), why
 	disarm(v, &p)
 	return p
 }

@@ -32,7 +32,7 @@ func unconfirmedRemoval(v *state.View) (Plan, bool) {
 	switch {
 	case !problem.IsZero():
 		p := servesOn(v, problem)
-		p.Actions = slices.Concat(keep, markVolumes(v), applyMembers(v), p.Actions)
+		p.Actions = slices.Concat(keep, applyMembers(v), p.Actions)
 		return p, true
 	case len(keep) > 0:
 		return Plan{Actions: keep, Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: KeepingPVCs}}, true
