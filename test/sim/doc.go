@@ -30,6 +30,7 @@
 //     Secrets with the authority that signs, the next one and those that are trusted; whom a pod trusts since it started, which
 //     certificate its kubelet has brought to it; at which URLs etcd lists the members, and that they understand each other there;
 //     the operator's clock, which can be hours ahead or behind, and from when on certificates are valid, as internal/pki makes them;
+//   - JWTs, in the worlds with passwords: a change of the spec changes the signing key, and a learner returns its status only if a voter shares its key;
 //   - restores, in the worlds that have them: EtcdRestores around the real restores.Decide, one at a time, and with their volumes what
 //     agents do to those, one rename after the other. A restore brings data of another etcd cluster with the same members; whichever
 //     of the two starts while nobody runs on the other is the one that counts. A cluster can begin with it. Runs may start when a restore

@@ -359,6 +359,9 @@ type World struct {
 	// mutants.
 	Secured, TLS bool
 	Stage        func(tls bool, next state.PeerMode) state.PeerMode
+	// In worlds with Passwords, the operator logs in with a JWT, and each spec has another signing key. IgnoresLearnerMetrics is
+	// for mutants.
+	Passwords, IgnoresLearnerMetrics bool
 	// Dates take the place of those of internal/pki, for mutants.
 	Dates  *Dates
 	Faults int

@@ -74,7 +74,7 @@ func TestMutants(t *testing.T) {
 	if testing.Short() {
 		t.Skip("mutants test the simulator itself; make test-sim runs them")
 	}
-	for _, mutant := range slices.Concat(mutants, healers, changers, movers, resizers, certifiers, holders, rescuers) {
+	for _, mutant := range slices.Concat(mutants, healers, changers, movers, resizers, certifiers, holders, rescuers, tokenMutants) {
 		t.Run(strings.ReplaceAll(mutant.name, " ", "-"), func(t *testing.T) {
 			t.Parallel()
 			mutant.world.Operator = NewOperator(mutant.decide)

@@ -184,6 +184,7 @@ func (w *World) observation(v *State) state.Observation {
 		w.observeLoss(v, &o)
 	}
 	o.Etcd.List, o.Preflight = w.list(v), v.preflight()
+	w.observeRejections(v, &o.Etcd)
 	if due := plan.ComparesData(o); len(due.Members) > 0 {
 		o.Compared = state.Comparison{At: now, Revision: 1}
 		for _, name := range due.Members {

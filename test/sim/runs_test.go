@@ -55,6 +55,10 @@ var runs = []run{
 	{"5-3-scale", changing(5, 1, 2, Sizes|Losses, 3, 5), 40_000},
 	{"5-losses", changing(5, 3, 0, Losses|Networks), 40_000},
 	{"5-networks", changing(5, 2, 2, Networks|Specs|Replacing), 40_000},
+	// Clusters with passwords, whose signing key changes while members join.
+	{"1-passwords-scale", withPasswords(changing(1, 1, 2, Sizes|Specs|Crashes, 1, 3)), 15_000},
+	{"3-passwords-losses", withPasswords(changing(3, 1, 2, Losses|Specs|Replacing)), 15_000},
+	{"3-passwords-versions", withPasswords(versions(changing(3, 0, 3, Specs|Versions|Replacing), V36, V35, V36)), 15_000},
 	// Clusters in which the data of members differs.
 	{"3-differences", changing(3, 2, 1, Differences|Losses|Specs), 30_000},
 	{"3-differences-networks", changing(3, 2, 1, Differences|Networks|Sizes, 1, 3), 30_000},

@@ -31,6 +31,7 @@ type Metrics struct {
 	Log, Database state.Durations
 	Disk          DiskMetrics
 	Process       ProcessMetrics
+	Status        state.LearnerMetrics
 	// SlowWatchers is the current number of watches that are catching up, or whose clients are slow.
 	SlowWatchers uint64
 	// ClockAheadMin and ClockAheadMax are by how much its clock is ahead of this process's.
@@ -107,6 +108,7 @@ func (m *Metrics) add(line string) {
 	// The last label tells which one it is.
 	which := labels[strings.LastIndex(labels, `"`)+1:]
 	m.Process.add(name, which, value)
+	m.addStatus(name, which, value)
 	switch name {
 	case "etcd_network_active_peers":
 		if count() > 0 {
@@ -130,6 +132,25 @@ func (m *Metrics) add(line string) {
 		m.Log = append(m.Log, state.DurationCount{AtMost: seconds(which), Count: count()})
 	case "etcd_disk_backend_commit_duration_seconds_bucket":
 		m.Database = append(m.Database, state.DurationCount{AtMost: seconds(which), Count: count()})
+	}
+}
+
+func (m *Metrics) addStatus(name, label string, value func() float64) {
+	switch name {
+	case "etcd_server_id":
+		m.Status.ID = label
+	case "etcd_server_version":
+		m.Status.Version = label
+	case "etcd_server_has_leader":
+		m.Status.HasLeader = value() > 0
+	case "etcd_server_proposals_applied_total":
+		m.Status.RaftApplied = uint64(value())
+	case "etcd_debugging_mvcc_current_revision":
+		m.Status.Revision = int64(value())
+	case "etcd_mvcc_db_total_size_in_bytes":
+		m.Status.DBSize = int64(value())
+	case "etcd_mvcc_db_total_size_in_use_in_bytes":
+		m.Status.DBSizeInUse = int64(value())
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"strings"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -39,6 +40,7 @@ func (p *Pool) Observe(ctx context.Context, endpoints []Endpoint) state.Etcd {
 		}
 		if list, err := p.MemberList(ctx, endpoints[i].Address); err == nil {
 			observed.List = list
+			p.readLearners(ctx, endpoints, &observed, s)
 			break
 		}
 	}
@@ -50,6 +52,18 @@ func (p *Pool) Observe(ctx context.Context, endpoints []Endpoint) state.Etcd {
 		wg.Wait()
 	}
 	return observed
+}
+
+// readLearners reads the status of the learners that reject the operator's token from their metrics.
+func (p *Pool) readLearners(ctx context.Context, endpoints []Endpoint, observed *state.Etcd, voter state.MemberStatus) {
+	for i, s := range observed.Statuses {
+		if !s.TokenRejected {
+			continue
+		}
+		if metrics, err := p.Metrics(ctx, endpoints[i]); err == nil {
+			observed.Statuses[i] = observed.List.LearnerStatus(s, voter, metrics.Status)
+		}
+	}
 }
 
 // listens is whether something takes connections at an address. etcd does so as soon as it has started, and answers nobody before it has found a quorum
@@ -101,7 +115,8 @@ func (p *Pool) status(ctx context.Context, endpoint Endpoint) state.MemberStatus
 	}
 	c.timedOut.Store(err != nil && plainError(err) == noAnswer && c.ActiveConnection().GetState() != connectivity.Ready)
 	if err != nil {
-		status.Error, status.Refused = plainError(err), IsLoginRefused(err)
+		status.Error, status.Refused, status.TokenRejected = plainError(err), IsLoginRefused(err), isTokenRejected(err)
+		status.Rejects = !slices.Contains([]string{noAnswer, connectionRefused, noRoute, connectionReset}, status.Error)
 		return status
 	}
 	status.Answered, status.Error = true, ""
@@ -169,16 +184,19 @@ func ID(id uint64) string { return fmt.Sprintf("%x", id) }
 
 var noAnswer = fmt.Sprintf("no response within %s", callTimeout)
 
+// These errors are no response either.
+const connectionRefused, noRoute, connectionReset = "connection refused", "no route to host", "connection reset by peer"
+
 // plainError shortens gRPC's errors to what a person needs, without parts that change from call to call.
 func plainError(err error) string {
 	text := err.Error()
 	for _, known := range []struct{ part, words string }{
-		{"connection refused", "connection refused"}, {"no route to host", "no route to host"}, {"connection reset by peer", "connection reset by peer"},
+		{connectionRefused, connectionRefused}, {noRoute, noRoute}, {connectionReset, connectionReset},
 		{"i/o timeout", noAnswer}, {"context deadline exceeded", noAnswer},
 		// Without a quorum a member that starts listens, and answers nobody.
 		{"use of closed network connection", noAnswer}, {"connection timed out", noAnswer}, {"keepalive ping failed", noAnswer},
 		// One that does not want a connection may end it before it is asked, or while it is.
-		{"broken pipe", "connection reset by peer"}, {"EOF", "connection reset by peer"}, {"connection is unavailable", "connection reset by peer"},
+		{"broken pipe", connectionReset}, {"EOF", connectionReset}, {"connection is unavailable", connectionReset},
 		{"looked like an HTTP/1.1 header", errNoEtcd.Error()},
 		{"certificate", "TLS certificate verification failed"},
 	} {

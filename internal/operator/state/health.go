@@ -19,7 +19,8 @@ func (v *View) assessHealth(m *MemberView) {
 		m.Problem.Message = "the data of member " + m.Name + " is being moved through PVC " + pvc + ", which must be kept"
 	}
 	m.Serves = m.Healthy || m.Problem.Reason == v1alpha1.ReasonAlarmRaised && !v.IsCorrupt(m)
-	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() && !v.hangsAtStart(m) || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m))
+	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() && !v.hangsAtStart(m) || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m)) &&
+		!v.JoinNeedsUser(m)
 	s := m.Status
 	if !s.Answered || v.ClusterID != "" && s.ClusterID != v.ClusterID {
 		return

@@ -89,6 +89,8 @@ func (v *View) unresponsiveProblem(m *MemberView) reporting.Problem {
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s does not respond while it defragments its database", m.Name)}
 	case m.Status.Refused:
 		return reporting.Problem{Reason: v1alpha1.ReasonLoginRefused, Message: LoginRefusedMessage(m)}
+	case m.Status.Rejects && m.Listed != nil && m.Listed.Learner:
+		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s responds with an error: %s", m.Name, m.Status.Error)}
 	case m.Status.Error != "":
 		message := fmt.Sprintf("member %s is unreachable: %s", m.Name, m.Status.Error)
 		if v.TakesPart(m) || v.leaderHears(m) {

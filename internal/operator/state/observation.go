@@ -519,6 +519,8 @@ type MemberStatus struct {
 	// Answered is whether it answered; the rest is empty if not, but for Error.
 	Answered bool
 	Error    string
+	// Rejects reports whether it has responded with that error, and TokenRejected whether that was for the operator's token.
+	Rejects, TokenRejected bool
 	// Refused is whether it did not answer since it does not let the operator in.
 	Refused bool
 	// Listens is whether it takes connections, though it does not answer: as one that has started since the quorum was lost. It is not known while there is a

@@ -162,6 +162,9 @@ func (w *world) status(name string) state.MemberStatus {
 	s := state.MemberStatus{Member: name}
 	if a.silent {
 		s.Error, s.Listens = "connection refused", a.listens
+		if s.Rejects = a.rejects; s.Rejects {
+			s.Error = "etcdserver: invalid auth token"
+		}
 		return s
 	}
 	leader := a.follows

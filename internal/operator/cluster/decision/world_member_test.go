@@ -336,6 +336,8 @@ func (w *world) tellAnswer(name, word string) {
 		a.silent, a.connected = true, false
 	case "listens":
 		a.silent, a.listens = true, true
+	case "rejects":
+		a.silent, a.rejects = true, true
 	case "unheard":
 		a.silent, a.connected = true, true
 	case "cluster":

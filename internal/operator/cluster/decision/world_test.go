@@ -62,6 +62,8 @@ type answer struct {
 	silent bool
 	// listens: it takes connections, and does not answer.
 	listens bool
+	// rejects: it responds with an error.
+	rejects bool
 	// connected: the others hear it, though the operator does not.
 	connected bool
 	clusterID string

@@ -125,7 +125,7 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 	if mayHaveDamagedData(v, m) {
 		m.Problem.Message += ". If its data is damaged, run: " + v.Commands().Replace(m.Name)
 	}
-	if LearnerHangs(v, m) {
+	if v.LearnerHangs(m) {
 		m.Problem.Message += ". It should have joined by now. To start over with a new member, run: " + v.Commands().Replace(m.Name)
 	}
 	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
@@ -141,14 +141,6 @@ func mayHaveDamagedData(v *state.View, m *state.MemberView) bool {
 	hangs := m.Pod.Running && !m.Pod.Ready && !m.Pod.Defragments && state.IsStartupReason(m.Problem.Reason)
 	return isVoter(m) && (hangs || m.Problem.Reason == v1alpha1.ReasonCrashLooping) && v.UnhealthyFor(m) >= restartGracePeriod+v.LoadTime(m.Pod) &&
 		v.Now.Sub(m.Pod.LoadedAt) >= restartGracePeriod && provenSettings(v, m) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
-}
-
-// LearnerHangs reports whether a learner has been running for longer than its load time, and is still not healthy. It
-// may only have a slow network, so the user decides.
-func LearnerHangs(v *state.View, m *state.MemberView) bool {
-	waited := min(v.UnhealthyFor(m), v.Now.Sub(m.Pod.ListeningSince()))
-	return m.Listed != nil && m.Listed.Learner && m.Pod.Running && !m.Pod.Deleting && state.IsStartupReason(m.Problem.Reason) &&
-		waited >= restartGracePeriod+v.LoadTime(m.Pod) && !v.MustLeave(m) && !v.RepeatsSnapshots(m)
 }
 
 // provenLost is whether the volume is certain to be another one: Kubernetes has lost it, or etcd finds nothing on one whose

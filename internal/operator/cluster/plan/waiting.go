@@ -79,7 +79,7 @@ func unhealthyVoters(v *state.View) (blockers []Blocker) {
 
 func hangingLearners(v *state.View) (blockers []Blocker) {
 	for _, m := range v.ClusterMembers {
-		if LearnerHangs(v, m) {
+		if v.LearnerHangs(m) {
 			blockers = append(blockers, unhealthy(m))
 		}
 	}

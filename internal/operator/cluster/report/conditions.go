@@ -224,9 +224,9 @@ func failedStep(v *state.View, p plan.Plan) reporting.Problem {
 	return reporting.Problem{}
 }
 
-// stalledMembershipChange reports that adding or removing a member has been refused for much longer than the usual five seconds.
+// stalledMembershipChange reports that adding, promoting or removing a member has been refused for much longer than the usual five seconds.
 func stalledMembershipChange(v *state.View, p plan.Plan) reporting.Problem {
-	f, steps := v.Failure, []string{plan.AddMember{}.Describe().Step, plan.RemoveMember{}.Describe().Step}
+	f, steps := v.Failure, []string{plan.AddMember{}.Describe().Step, plan.PromoteMember{}.Describe().Step, plan.RemoveMember{}.Describe().Step}
 	if !slices.Contains(steps, f.Step) || !retriesFailure(v, p) || f.PostponedSince.IsZero() || v.Now.Sub(f.PostponedSince) < 2*time.Minute {
 		return reporting.Problem{}
 	}

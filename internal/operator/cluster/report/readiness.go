@@ -23,7 +23,8 @@ func readiness(v *state.View, r state.Report, p plan.Plan) []reporting.Condition
 	switch {
 	case progress.Reason == v1alpha1.ReasonDeleting:
 	case degraded.Status == reporting.True && !IsWarning(degraded.Reason):
-		stalled = stalls(v, degraded, needsPerson(available, progress, degraded), degradedFor)
+		needsUser := needsPerson(available, progress, degraded) || slices.ContainsFunc(v.ClusterMembers, v.JoinNeedsUser)
+		stalled = stalls(v, degraded, needsUser, degradedFor)
 		if progress.Status == reporting.True && !stalled {
 			break
 		}

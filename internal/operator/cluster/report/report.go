@@ -142,7 +142,7 @@ func memberReport(v *state.View, p plan.Plan, m *state.MemberView) v1alpha1.Memb
 	switch {
 	case reportsSlow(v, m):
 		r.Reason, r.Message = v1alpha1.ReasonSlowDisk, v.WithSlowWatchers(m, slowMessage(m))
-	case m.Starting && !plan.LearnerHangs(v, m):
+	case m.Starting && !v.LearnerHangs(m):
 		r.Message = "starting for the first time"
 	case cutOff(v, m):
 		r.Message = fmt.Sprintf("member %s is partitioned from %s", m.Name, state.Enumerate(v.Partition.From[m.Name]))
