@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base64"
@@ -61,6 +62,10 @@ func writeTokenKeys(ctx context.Context, w *kube.Writer, c resources.Cluster, hi
 		}
 		added = c.TokenKeyName(key)
 		keys.Needed[added] = key
+	}
+	current := cmp.Or(added, keys.current)
+	for _, name := range keys.lost(current) {
+		keys.Needed[name] = keys.Needed[current]
 	}
 	keys.history.Revoked = slices.DeleteFunc(keys.history.Revoked, func(name string) bool {
 		return name == added || keys.Needed[name] == nil

@@ -83,6 +83,12 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 	a.keys, a.Tokens, a.TokenKey, a.TokenSecret = keys, keys.Tokens, keys.next, keys.Secret
 	hadKey := len(resources.TokenKeysOf(held.PodSpecs(c))) > 0 || keys.AwaitsFirstKey && inventory.HaveData(held.Claims)
 	a.Tokens.Lost = hadKey && keys.SecretDue != "" && keys.Secret == nil && keys.Given == nil
+	for i := range held.Pods {
+		if pod := inventory.ObservePod(&held.Pods[i]); pod.Running && inventory.IsMemberPod(c, &held.Pods[i]) {
+			outdated := keys.isOutdated(&held.Pods[i], pod.RunningSince)
+			a.Tokens.EarlierAccepted, a.Tokens.CurrentAccepted = a.Tokens.EarlierAccepted || outdated, a.Tokens.CurrentAccepted || !outdated
+		}
+	}
 	return a, nil
 }
 

@@ -59,7 +59,7 @@ func fingerprint(key []byte, user, password string) string {
 // accepted counts, so that no client can log in with the earlier one under the new key.
 func (a *State) checkKeyHistory(settled bool) state.Tokens {
 	tokens, key := a.Tokens, a.keys.Needed[a.keys.current]
-	if !a.Wanted || a.keys.current == "" || tokens.SecretDue != "" || !tokens.Problem.IsZero() {
+	if !a.Wanted || !tokens.JWT || a.keys.current == "" || tokens.SecretDue != "" || !tokens.Problem.IsZero() {
 		return tokens
 	}
 	stored := a.keys.history

@@ -1,12 +1,14 @@
 package auth
 
 import (
+	"bytes"
 	"context"
 	"crypto/ecdsa"
 	"crypto/rsa"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -34,6 +36,8 @@ type TokenKeys struct {
 	// current is the name of the stored key that matches the spec, if any. next is the key for pod templates.
 	current, next string
 	history       keyHistory
+	// mounted are the names of the keys in the members' pods and pod templates.
+	mounted []string
 	// fromSpec reports whether the spec names a signing key, which only the user can replace.
 	fromSpec bool
 	// retained reports whether the Secret has no owner on purpose.
@@ -50,7 +54,8 @@ func ReadTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster)
 }
 
 func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster, members []corev1.PodSpec) (keys TokenKeys, err error) {
-	if wanted, err := inventory.WantsJWT(ctx, live, c, members); !wanted || err != nil {
+	mounted := resources.TokenKeysOf(members)
+	if keys.JWT, err = inventory.WantsJWT(ctx, live, c, members); err != nil || !keys.JWT && len(mounted) == 0 {
 		return keys, err
 	}
 	if keys.Secret, keys.Problem, err = ReadAuthSecret(ctx, live, c, c.Names().TokenKeySecretName()); err != nil {
@@ -60,9 +65,9 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	if err != nil {
 		return keys, err
 	}
-	current, mounted := keys.history.currentKey(c, stored), resources.TokenKeysOf(members)
+	current := keys.history.currentKey(c, stored)
 	keys.current, keys.fromSpec = current, c.Spec.Security.Auth.Tokens.SigningKey != nil
-	keys.Needed = map[string][]byte{}
+	keys.Needed, keys.mounted = map[string][]byte{}, mounted
 	for name, key := range stored {
 		if name == current || slices.Contains(mounted, name) {
 			keys.Needed[name] = key
@@ -73,14 +78,18 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 			return keys, err
 		}
 	}
-	if keys.Problem.IsZero() && (current == "" || len(keys.Needed) < len(stored) || !keys.retained && !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
+	outdated := current == "" || len(keys.Needed) < len(stored) || len(keys.lost(current)) > 0
+	if keys.Problem.IsZero() && (outdated || !keys.retained && !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
 		keys.SecretDue = c.Names().TokenKeySecretName()
+	}
+	if !keys.JWT { // The key is only kept for the members that have yet to switch to simple tokens.
+		return keys, nil
 	}
 	// Until the new key is stored, members keep their pod templates.
 	if keys.next = current; current == "" && len(mounted) > 0 {
 		keys.next = mounted[0]
 	}
-	keys.JWT, keys.AwaitsFirstKey = true, current == "" && len(members) == 0
+	keys.AwaitsFirstKey = current == "" && len(members) == 0
 	return keys, nil
 }
 
@@ -99,6 +108,27 @@ func (k *TokenKeys) readStored(ctx context.Context, live client.Reader, c resour
 	k.retained = c.IsRetained(k.Secret) && c.RetainsSecret(k.Secret.Name)
 	k.history = parseKeyHistory(k.Secret.Annotations[naming.AnnotationKeyHistory])
 	return k.Secret.Data, nil
+}
+
+// lost returns the names of the mounted keys that the Secret lacks, and that the current key can stand in for. Pods then
+// start with that key, without waiting for a rolling update.
+func (k *TokenKeys) lost(current string) []string {
+	return slices.DeleteFunc(slices.Clone(k.mounted), func(name string) bool {
+		return len(k.Needed[name]) > 0 || !fitsMethod(k.Needed[current], resources.TokenMethodOf(name))
+	})
+}
+
+// isOutdated reports whether a running pod has started with other tokens than the next one gets.
+func (k *TokenKeys) isOutdated(pod *corev1.Pod, started time.Time) bool {
+	mounted := resources.TokenKeysOf([]corev1.PodSpec{pod.Spec})
+	switch {
+	case len(mounted) == 0 || !k.JWT:
+		return k.JWT || len(mounted) > 0
+	case k.current == "" || mounted[0] == k.current:
+		return false
+	}
+	// A process that is older than the Secret has read the key that was lost.
+	return !bytes.Equal(k.Needed[mounted[0]], k.Needed[k.current]) || started.Before(k.Secret.CreationTimestamp.Time)
 }
 
 // readSigningKey reads the user's signing key, if the spec names one. etcd would not start with a key that it cannot parse.

@@ -3,6 +3,7 @@ package auth_test
 import (
 	"slices"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -47,9 +48,12 @@ func TestTokens_TypeAndSigningKey(t *testing.T) {
 		"edited key":                         {auth: unset, mounted: []string{first}, stored: map[string][]byte{first: []byte("x")}, want: due, wantKey: first},
 		"new key version":                    {auth: enabled(v1alpha1.AuthTokens{KeyVersion: 1}), mounted: []string{first}, stored: stored, want: due, wantKey: first},
 		"old key in use": {
-			auth: unset, mounted: []string{"old", first}, stored: map[string][]byte{"old": nil, first: []byte("first")}, want: state.Tokens{JWT: true}, wantKey: first,
+			auth: unset, mounted: []string{"old", first}, stored: map[string][]byte{"old": []byte("old"), first: []byte("first")}, want: state.Tokens{JWT: true}, wantKey: first,
 		},
-		"old key unused": {auth: unset, mounted: []string{first}, stored: map[string][]byte{"old": nil, first: []byte("first")}, want: due, wantKey: first},
+		"old key lost":             {auth: unset, mounted: []string{"old", first}, stored: stored, want: due, wantKey: first},
+		"old RSA key lost":         {auth: unset, mounted: []string{"old.RS256"}, stored: stored, want: state.Tokens{JWT: true}, wantKey: first},
+		"key lost before a switch": {auth: simple, mounted: []string{first}, want: state.Tokens{Lost: true, SecretDue: secret}},
+		"old key unused":           {auth: unset, mounted: []string{first}, stored: map[string][]byte{"old": nil, first: []byte("first")}, want: due, wantKey: first},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := readertest.NewSituation()
@@ -109,6 +113,38 @@ func TestTokens_GivenSigningKey(t *testing.T) {
 		}
 		if built.TokenKey = built.TokenKeyName(c.key); built.Settings().TokenMethod() != c.method {
 			t.Errorf("members sign with %s, want %s", built.Settings().TokenMethod(), c.method)
+		}
+	}
+}
+
+func TestTokens_WhichRunningMembersAccept(t *testing.T) {
+	current := readertest.NewSituation().Render().TokenKeyName([]byte("current"))
+	stored := map[string][]byte{current: []byte("current"), "old": []byte("old"), "lost": []byte("current")}
+	written := readertest.Now.Add(-time.Hour)
+	for name, c := range map[string]struct {
+		kind    v1alpha1.AuthTokenType
+		mounted string
+		started time.Duration
+		earlier bool
+	}{
+		"the current key":                {v1alpha1.AuthTokenJWT, current, -time.Minute, false},
+		"an old key":                     {v1alpha1.AuthTokenJWT, "old", time.Minute, true},
+		"a key before it was lost":       {v1alpha1.AuthTokenJWT, "lost", -time.Minute, true},
+		"the replacement for a lost key": {v1alpha1.AuthTokenJWT, "lost", time.Minute, false},
+		"simple tokens instead of JWTs":  {v1alpha1.AuthTokenJWT, "", time.Minute, true},
+		"JWTs instead of simple tokens":  {v1alpha1.AuthTokenSimple, current, time.Minute, true},
+		"simple tokens":                  {v1alpha1.AuthTokenSimple, "", time.Minute, false},
+	} {
+		s := readertest.NewSituation()
+		s.Cluster.Spec.Security.Auth = v1alpha1.AuthSpec{Mode: v1alpha1.AuthEnabled, Tokens: v1alpha1.AuthTokens{Type: c.kind}}
+		built, pod, secret := s.Render(), s.Pod("demo-0"), s.Render().TokenKeySecret(stored)
+		built.TokenKey, secret.CreationTimestamp = c.mounted, metav1.NewTime(written)
+		pod.Spec.Volumes = built.StatefulSet(resources.Member{Name: "demo-0"}).Spec.Template.Spec.Volumes
+		running := &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(written.Add(c.started))}
+		readertest.SetContainer(pod, corev1.ContainerStatus{State: corev1.ContainerState{Running: running}})
+		s.Add(pod, secret)
+		if got := s.Observe(t).Auth.Tokens; got.EarlierAccepted != c.earlier || got.CurrentAccepted == c.earlier {
+			t.Errorf("%s: got %+v", name, got)
 		}
 	}
 }

@@ -53,7 +53,12 @@ func (c Settings) TokenMethod() string {
 	if c.TokenKey == "" {
 		return ""
 	}
-	_, method, _ := strings.Cut(c.TokenKey, ".")
+	return TokenMethodOf(c.TokenKey)
+}
+
+// TokenMethodOf returns the signing method of the key with a name.
+func TokenMethodOf(name string) string {
+	_, method, _ := strings.Cut(name, ".")
 	return cmp.Or(method, "HS256")
 }
 

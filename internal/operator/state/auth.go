@@ -61,6 +61,9 @@ type Tokens struct {
 	History, HistorySecret string
 	// RotatesFor is a user with the role root whose changed password makes that history revoke the key.
 	RotatesFor string
+	// CurrentAccepted reports that a member runs with the current token type and signing key, and EarlierAccepted that one
+	// runs with others.
+	CurrentAccepted, EarlierAccepted bool
 }
 
 // AuthStore is what etcd says of its users and roles.

@@ -54,7 +54,8 @@ func (v *View) waits(requested operation.Operation, windowClosed bool) reporting
 // operation urgent that ends it.
 func (v *View) isUrgent(requested operation.Operation) bool {
 	restarts := requested == operation.RollingUpdate || requested == operation.Upgrade || requested == operation.Downgrade
-	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || restarts && (v.isBetweenMinors() || v.Rollout.MixedTokenKeys)
+	mixedTokens := v.Rollout.MixedTokenKeys || v.Auth.Tokens.CurrentAccepted && v.Auth.Tokens.EarlierAccepted
+	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || restarts && (v.isBetweenMinors() || mixedTokens)
 }
 
 // VersionChange returns the operation that brings a member from one version to another.

@@ -13,25 +13,29 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 )
 
-// halfways are changes that take several steps, and moments in the middle of them.
-var halfways = []struct {
-	name   string
-	from   int32
-	change func(*scene)
+// halfway is a change that takes several steps, and a moment in the middle of it.
+type halfway struct {
+	name string
+	from int32
+	// needsPVCs reports that members in memory have no such moment.
+	needsPVCs bool
+	change    func(*scene)
 	// reached is nil at the moment.
 	reached func(*scene) error
-}{
-	{"a StatefulSet of a new member is made", 1, func(s *scene) { s.change(size(3)) }, func(s *scene) error {
+}
+
+var halfways = []halfway{
+	{"a StatefulSet of a new member is made", 1, false, func(s *scene) { s.change(size(3)) }, func(s *scene) error {
 		return atLeast("StatefulSets", len(s.workloads()), 2)
 	}},
-	{"a learner runs", 1, func(s *scene) { s.change(size(3)) }, func(s *scene) error { return s.hasRole("learner") }},
-	{"a member is removed", 3, func(s *scene) { s.change(size(1)) }, func(s *scene) error {
+	{"a learner runs", 1, false, func(s *scene) { s.change(size(3)) }, func(s *scene) error { return s.hasRole("learner") }},
+	{"a member is removed", 3, false, func(s *scene) { s.change(size(1)) }, func(s *scene) error {
 		if names := s.members(); len(names) == 3 {
 			return fmt.Errorf("the members are %v", names)
 		}
 		return nil
 	}},
-	{"a claim of a removed member is marked", 3, func(s *scene) { s.change(size(1)) }, func(s *scene) error {
+	{"a claim of a removed member is marked", 3, true, func(s *scene) { s.change(size(1)) }, func(s *scene) error {
 		for _, claim := range s.claims() {
 			if claim.Annotations[naming.AnnotationRemoved] != "" {
 				return nil
@@ -39,22 +43,22 @@ var halfways = []struct {
 		}
 		return fmt.Errorf("none is")
 	}},
-	{"a lost member is removed", 3, func(s *scene) { s.loseVolume("demo-0") }, func(s *scene) error {
+	{"a lost member is removed", 3, false, func(s *scene) { s.loseVolume("demo-0") }, func(s *scene) error {
 		if slices.Contains(s.members(), "demo-0") {
 			return fmt.Errorf("it is there")
 		}
 		return nil
 	}},
-	{"a member is exchanged", 3, func(s *scene) { s.annotate(v1alpha1.AnnotationReplaceMembers, "demo-0") }, func(s *scene) error {
+	{"a member is exchanged", 3, false, func(s *scene) { s.annotate(v1alpha1.AnnotationReplaceMembers, "demo-0") }, func(s *scene) error {
 		return atLeast("members", len(s.members()), 4)
 	}},
-	{"members are being stopped", 3, func(s *scene) { s.change(size(0)) }, func(s *scene) error {
+	{"members are being stopped", 3, true, func(s *scene) { s.change(size(0)) }, func(s *scene) error {
 		if len(s.pods()) == 3 && s.cluster().Status.Phase != "Hibernated" {
 			return fmt.Errorf("all pods are there")
 		}
 		return nil
 	}},
-	{"a rollout has begun", 3, func(s *scene) { s.change(settings("55")) }, func(s *scene) error {
+	{"a rollout has begun", 3, false, func(s *scene) { s.change(settings("55")) }, func(s *scene) error {
 		for _, pod := range s.pods() {
 			if pod.DeletionTimestamp != nil {
 				return nil

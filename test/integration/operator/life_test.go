@@ -198,10 +198,12 @@ func (s *scene) claimOf(member string) *corev1.PersistentVolumeClaim {
 	return claim
 }
 
-// loseVolume deletes the claim of a member together with its pod.
+// loseVolume deletes a member's pod, and its PVC if it has one.
 func (s *scene) loseVolume(member string) {
 	s.Helper()
-	s.delete(s.claimOf(member))
+	if s.cluster().Spec.Storage.Medium != v1alpha1.StorageMediumMemory {
+		s.delete(s.claimOf(member))
+	}
 	s.delete(s.pods()[member+"-0"])
 }
 

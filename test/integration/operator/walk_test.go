@@ -11,6 +11,9 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/specs"
@@ -36,11 +39,12 @@ func setting(t *testing.T, name string, otherwise int) int {
 // TestRandomWalks changes fields of the spec at random moments, in the middle of other changes too. The fields and their
 // values are drawn from the schema of the definition; what is refused must touch nothing. In the end what the cluster
 // cannot stay with is taken back, and it is as one that was made with its last spec. WALKS is how many walks are made, each
-// with its number as the seed, from WALK_SEED on; WALK_STEPS is how many changes each makes.
+// with its number as the seed, from WALK_SEED on; WALK_STEPS is how many changes each makes. Walks with an odd seed have the
+// cluster chart's default security, and also change passwords and tokens.
 func TestRandomWalks(t *testing.T) {
 	t.Parallel()
 	first, steps := setting(t, "WALK_SEED", 0), setting(t, "WALK_STEPS", 6)
-	for seed := first; seed < first+setting(t, "WALKS", 2); seed++ {
+	for seed := first; seed < first+setting(t, "WALKS", 4); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWalk(t, seed)
@@ -54,6 +58,10 @@ func TestRandomWalks(t *testing.T) {
 			w.tidy(walkPatience)
 			w.finish()
 			w.sealed()
+			if w.login != nil { // Its keys and certificates are unlike those of any new cluster.
+				w.eventually("all members have the same tokens", walkPatience, w.hasOneTokenKey)
+				return
+			}
 			last := w.cluster().Spec
 			t.Logf("%d changes were refused; the last spec is %s", w.refusals, w.specText())
 			like := newScene(t)
@@ -87,7 +95,12 @@ func newWalk(t *testing.T, seed int) *walk {
 			w.knobs = append(w.knobs, knob, knob)
 		}
 	}
-	w.life = s.live([]int32{3, 1, 3}[seed%3], fixedQuota)
+	changes := []func(*v1alpha1.EtcdClusterSpec){fixedQuota}
+	if seed%2 == 1 {
+		s.become(appLogin)
+		changes = append(changes, chartSecurity)
+	}
+	w.life = s.live([]int32{3, 1, 3}[seed%3], changes...)
 	etcdtest.AddValues(t, s.connect(), "/large/", 32, walkDatabase/32)
 	return w
 }
@@ -123,6 +136,9 @@ func draw[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values)
 // followed by another change.
 func (w *walk) step(step int) {
 	w.Helper()
+	if w.login != nil && w.random.IntN(2) == 0 {
+		w.changeTokens(step) // It overlaps with the previous change and the next one.
+	}
 	if len(w.passing) > 0 && w.random.IntN(3) == 0 {
 		w.putRight()
 		w.pause(step)
@@ -157,6 +173,24 @@ func (w *walk) step(step int) {
 		return
 	}
 	w.Fatal("of 20 changes not one was accepted")
+}
+
+// changeTokens makes one of the changes that give the members other tokens.
+func (w *walk) changeTokens(step int) {
+	w.Helper()
+	kind := draw(w.random, "root", "admin", "keyVersion", "type", "demo-token-key")
+	w.Logf("step %d also changes %s", step, kind)
+	switch kind {
+	case "root", "admin":
+		w.setPassword(kind+"-password", fmt.Sprint("of step ", step))
+	case "keyVersion":
+		w.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Tokens.KeyVersion++ })
+	case "type":
+		to := draw(w.random, v1alpha1.AuthTokenSimple, v1alpha1.AuthTokenJWT)
+		w.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Tokens.Type = to })
+	default:
+		w.delete(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: kind}})
+	}
 }
 
 // undoHalfway reverts every third change while the operator works on it, and reports whether it did.

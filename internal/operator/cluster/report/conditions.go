@@ -303,8 +303,8 @@ func changedPeerURL(v *state.View) reporting.Problem {
 // authReady is the condition; as it was if users and roles were not looked at.
 func authReady(v *state.View, p plan.Plan) reporting.Condition {
 	if p.Auth != nil {
-		return p.Auth.Condition
+		return withPendingRevocation(v, p, p.Auth.Condition)
 	}
 	known, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionAuthReady)
-	return authplan.WarnIfOpen(v, known)
+	return withPendingRevocation(v, p, authplan.WarnIfOpen(v, known))
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -25,6 +26,22 @@ func rolloutReport(v *state.View, p plan.Plan) *v1alpha1.RolloutStatus {
 		r.WindowOpensAt = reporting.TimeTo(v.Rollout.OpensAt)
 	}
 	return r
+}
+
+// earlierTokens starts the part of the message of AuthReady that [withPendingRevocation] maintains.
+const earlierTokens = ". Earlier tokens still work"
+
+// withPendingRevocation adds to AuthReady that a rolling update has yet to revoke all tokens, and when it will.
+func withPendingRevocation(v *state.View, p plan.Plan, c reporting.Condition) reporting.Condition {
+	c.Message, _, _ = strings.Cut(c.Message, earlierTokens)
+	if c.Status != reporting.True || !v.Auth.Tokens.EarlierAccepted {
+		return c
+	}
+	c.Message += earlierTokens + ", and all tokens will be revoked when the members are updated"
+	if p.Pending.Members > 0 {
+		c.Message += ". " + pendingMessage(v, p.Pending)
+	}
+	return c
 }
 
 // pendingMessage describes what is pending, until when, and how to start it. It has no position in the queue, which would change the status of every
