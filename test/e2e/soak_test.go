@@ -31,7 +31,7 @@ const soakPatience = 10 * time.Minute
 // soakLoad has heartbeats that are frequent enough to measure the time without quorum.
 var soakLoad = history.Options{Pause: 100 * time.Millisecond, Heartbeat: 100 * time.Millisecond}
 
-var _ = Describe("Two clusters in use", Label("soak"), Serial, func() {
+var _ = Describe("Three clusters in use", Label("soak"), Serial, func() {
 	It("lose nothing under random operations and faults", localOnly, func() {
 		if os.Getenv("SOAK_MINUTES") == "" {
 			Skip("make soak runs it")
@@ -75,8 +75,10 @@ type soakedCluster struct {
 	life
 	name  string
 	store *live.ObjectStore
-	// controlPlane is nil for Patroni's cluster.
+	// controlPlane is set for the cluster of the kube-apiserver.
 	controlPlane *controlPlane
+	// ownOperations are drawn besides those of all clusters.
+	ownOperations []soakStep
 	// checkApplication verifies that the application works and has lost nothing.
 	checkApplication func()
 
@@ -110,6 +112,7 @@ func startSoak() *soak {
 	kubernetes.MustCreate(cluster)
 	kubernetes.before = kubernetes.WaitSettled("demo", patience)
 	kubernetes.controlPlane = beginControlPlane(backups{kubernetes.Kubernetes, kubernetes.store}, "demo")
+	kubernetes.ownOperations = []soakStep{rotateCAs}
 	kubernetes.checkApplication = func() {
 		kubernetes.controlPlane.etcd = kubernetes.workload.Client()
 		kubernetes.controlPlane.agrees("a batch")
@@ -127,6 +130,9 @@ func startSoak() *soak {
 			s.logf("patroni: PostgreSQL was demoted and restarted")
 		}
 	}
+
+	chart, cluster := prepare("chart")
+	chart.createWithPasswords(cluster)
 	s.started = time.Now()
 	return s
 }
@@ -188,7 +194,7 @@ func (c *soakedCluster) check() {
 
 type operatorUsage struct{ started, goroutines, megabytes float64 }
 
-// operatorUsage reads the operator's metrics while both clusters are idle and have three members.
+// operatorUsage reads the operator's metrics while all clusters are idle and have three members.
 func (s *soak) operatorUsage() (usage operatorUsage) {
 	GinkgoHelper()
 	for _, c := range s.clusters {

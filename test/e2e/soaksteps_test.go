@@ -39,7 +39,7 @@ type drawnStep struct {
 	cluster *soakedCluster
 }
 
-// drawSteps draws one to three operations and up to two faults for each cluster, and at most one fault that hits both. No step is drawn
+// drawSteps draws one to three operations and up to two faults for each cluster, and at most one fault that hits all. No step is drawn
 // twice, so a cluster loses at most one volume at a time. Losing more would rightly need a restore.
 func (s *soak) drawSteps() (steps []drawnStep) {
 	draw := func(c *soakedCluster, from []soakStep, count int) int {
@@ -49,11 +49,7 @@ func (s *soak) drawSteps() (steps []drawnStep) {
 		return count
 	}
 	for _, c := range s.clusters {
-		operations := soakOperations
-		if c.controlPlane != nil {
-			operations = append(slices.Clone(operations), rotateCAs)
-		}
-		s.operations += draw(c, operations, 1+s.random.IntN(3))
+		s.operations += draw(c, slices.Concat(soakOperations, c.ownOperations), 1+s.random.IntN(3))
 		s.faults += draw(c, memberFaults, s.random.IntN(3))
 	}
 	s.faults += draw(s.clusters[0], nodeFaults, s.random.IntN(2))
@@ -184,7 +180,7 @@ var memberFaults = []soakStep{
 
 var nodeFaults = []soakStep{failingNode("stop"), failingNode("disconnect"), failingNode("isolate")}
 
-// failingNode returns a fault of one of the nodes on which both clusters run.
+// failingNode returns a fault of one of the nodes on which all clusters run.
 func failingNode(action string) soakStep {
 	return soakStep{action, func(b *batch) string {
 		node := fmt.Sprint("node-", 4+b.choices.IntN(3))

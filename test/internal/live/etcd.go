@@ -54,7 +54,7 @@ func (k *Kubernetes) EtcdOf(cluster, member string) *clientv3.Client {
 
 // etcd makes a client, of the Service if the configuration names no endpoints.
 func (k *Kubernetes) etcd(ctx context.Context, service string, config clientv3.Config) (*clientv3.Client, error) {
-	config.Logger = zap.NewNop()
+	config.Logger, config.Username, config.Password = zap.NewNop(), k.User, k.Password
 	var err error
 	if config.TLS, err = k.credentials(ctx, service); err != nil {
 		return nil, err

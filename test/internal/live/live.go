@@ -47,6 +47,8 @@ type Kubernetes struct {
 	Namespace string
 	// Stability fails the test if the operator restarts members without a cause. It is set in a strict namespace.
 	Stability *stability.Check
+	// User and Password, if set, are the login of its etcd clients.
+	User, Password string
 
 	// clusterAdmin and kubeconfig are set in a strict namespace.
 	clusterAdmin *Kubernetes

@@ -84,7 +84,7 @@ func (k *Kubernetes) StartWorkloadAt(cluster string, endpoints []string, options
 	})
 	w.start(options, func(address string) (*clientv3.Client, error) {
 		config := memberConfig(address)
-		config.TLS = credentials
+		config.TLS, config.Username, config.Password = credentials, k.User, k.Password
 		return clientv3.New(config)
 	})
 	return w
