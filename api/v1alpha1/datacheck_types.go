@@ -24,6 +24,19 @@ type DataCheckStatus struct {
 	// +optional
 	AgreedAt *metav1.Time `json:"agreedAt,omitempty"`
 
+	// Failures is the number of regular comparisons that have failed since the last one that succeeded.
+	// +optional
+	Failures int32 `json:"failures,omitempty"`
+
+	// FailedAt is when the last of those began.
+	// +optional
+	FailedAt *metav1.Time `json:"failedAt,omitempty"`
+
+	// Error is why it failed.
+	// +kubebuilder:validation:MaxLength=1024
+	// +optional
+	Error string `json:"error,omitempty"`
+
 	// Wrong lists the last members whose data was found to be wrong.
 	// +listType=map
 	// +listMapKey=member

@@ -169,6 +169,9 @@ const (
 	// etcd is healthy, but another container or a readiness gate keeps its pod out of the client Service. The member is not replaced. See
 	// docs/troubleshooting.md#a-sidecar-keeps-a-pod-from-being-ready.
 	ReasonPodNotReady = "PodNotReady"
+	// The regular comparison of the members' data has failed twice in a row. It does not affect `Ready`. See
+	// docs/troubleshooting.md#the-data-check-keeps-failing.
+	ReasonDataCheckFailing = "DataCheckFailing"
 	// A member keeps receiving snapshots without catching up. Pause or reduce writes until it has. See docs/troubleshooting.md#a-member-keeps-receiving-snapshots.
 	ReasonSnapshotsRepeat = "SnapshotsRepeat"
 	// A member's disk is much slower than the others', or slow enough to cause leader elections. See docs/troubleshooting.md#a-disk-is-slow.

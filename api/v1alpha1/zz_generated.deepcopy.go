@@ -1000,6 +1000,10 @@ func (in *DataCheckStatus) DeepCopyInto(out *DataCheckStatus) {
 		in, out := &in.AgreedAt, &out.AgreedAt
 		*out = (*in).DeepCopy()
 	}
+	if in.FailedAt != nil {
+		in, out := &in.FailedAt, &out.FailedAt
+		*out = (*in).DeepCopy()
+	}
 	if in.Wrong != nil {
 		in, out := &in.Wrong, &out.Wrong
 		*out = make([]WrongDataStatus, len(*in))

@@ -21,6 +21,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/backoff"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -40,11 +41,13 @@ type etcdAccess struct {
 	tls, login string
 	// anonymous is whether there may be no certificate to show, and doubtful whether the data of members may differ.
 	anonymous, doubtful bool
+	// memory limits the pages that its clients request.
+	memory task.Memory
 }
 
 // members are those of the task's cluster.
 func (a Agent) members(t task.Task) etcdAccess {
-	p := etcdAccess{name: t.Cluster.Namespace + "/" + t.Cluster.Name, members: t.Members, doubtful: t.Doubtful}
+	p := etcdAccess{name: t.Cluster.Namespace + "/" + t.Cluster.Name, members: t.Members, doubtful: t.Doubtful, memory: t.Memory}
 	if t.TLS {
 		p.tls = a.path(task.ClientTLS)
 	}
@@ -56,7 +59,7 @@ func (a Agent) members(t task.Task) etcdAccess {
 
 // source is the etcd outside.
 func (a Agent) source(t task.Task) etcdAccess {
-	p := etcdAccess{name: "the source", anonymous: true}
+	p := etcdAccess{name: "the source", anonymous: true, memory: t.Memory} // Its data has to fit into the members too.
 	for n, url := range t.Source.URLs {
 		p.members = append(p.members, task.Member{Name: fmt.Sprint("endpoint-", n), URL: url})
 	}
@@ -131,7 +134,10 @@ func (p etcdAccess) connect(ctx context.Context, urls ...string) (*clientv3.Clie
 	client, err := clientv3.New(config)
 	if p.login != "" && errors.Is(err, context.DeadlineExceeded) && hasLeader(ctx, config) {
 		config.DialTimeout = loginLimit
-		return clientv3.New(config)
+		client, err = clientv3.New(config)
+	}
+	if err == nil {
+		client.KV = keyscan.WithSmallPages(client, p.memory)
 	}
 	return client, err
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/keys/writeback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -76,9 +75,7 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query, send pa
 	if query.Kind == task.Get || query.Kind == task.Diff || query.Kind == task.History {
 		defer debug.SetMemoryLimit(debug.SetMemoryLimit(streamingMemory))
 		defer debug.SetGCPercent(debug.SetGCPercent(400))
-		if sources = sources.ListingOnce(); sources.Live != nil {
-			sources.Live.KV = keyscan.WithSmallPages(sources.Live)
-		}
+		sources = sources.ListingOnce()
 	}
 	if query.Object != nil {
 		return answerForObject(ctx, sources, t, query, send)

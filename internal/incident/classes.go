@@ -108,6 +108,7 @@ var troubles = map[string]Trouble{
 	v1alpha1.ReasonClusterIDMismatch: {Class: ClassData, Severity: SeverityWarning, Remedy: replaces, After: CorruptGracePeriod},
 	v1alpha1.ReasonAlarmRaised:       {Class: ClassData, Severity: SeverityCritical},
 	v1alpha1.ReasonDatabaseFilling:   {Class: ClassData, Severity: SeverityWarning}, // When it is full, an alarm is raised.
+	v1alpha1.ReasonDataCheckFailing:  {Class: ClassData, Severity: SeverityWarning},
 	v1alpha1.ReasonRestoreBlocked:    {Class: ClassData, Severity: SeverityWarning},
 	v1alpha1.ReasonRestoreFailed:     {Class: ClassData, Severity: SeverityCritical},
 

@@ -3,8 +3,10 @@ package keyscan
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
@@ -23,52 +25,22 @@ const (
 	largestPage = 4 * sizing.PageBytes
 )
 
-// DigestCluster tells what a cluster serves at a revision.
-func DigestCluster(ctx context.Context, client *clientv3.Client, revision int64) (task.Content, error) {
-	return digestWith(ctx, client, revision, pageKeys)
+// WithSmallPages returns a KV that may get fewer keys than a request's limit. It requests only as many as the member
+// can load if each has the largest possible value, and fewer if the response is too large for the reader.
+func WithSmallPages(client *clientv3.Client, memory task.Memory) clientv3.KV {
+	return clientv3.NewKVFromKVClient(smallPages{clientv3.RetryKVClient(client), memory}, client)
 }
 
-// DigestMember returns the digest of a revision that the client's only member has reached. It needs no leader, and blocks no client.
-func DigestMember(ctx context.Context, client *clientv3.Client, revision int64) (task.Content, error) {
-	return digestWith(ctx, client, revision, FewPageKeys, clientv3.WithSerializable())
+type smallPages struct {
+	etcdserverpb.KVClient
+	memory task.Memory
 }
 
-func digestWith(ctx context.Context, client *clientv3.Client, revision int64, ceiling int, options ...clientv3.OpOption) (task.Content, error) {
-	all := clientv3.RetryKVClient(client)
-	some := clientv3.NewKVFromKVClient(smallAnswers{all}, client)
-	found, err := digestPages(revision, ceiling, func(from, end string, limit int64) (*clientv3.GetResponse, error) {
-		kv := some
-		if limit == 1 {
-			kv = client
-		}
-		return kv.Get(ctx, from, append(options, clientv3.WithRange(end), clientv3.WithRev(revision), clientv3.WithLimit(limit))...)
-	})
-	if err != nil {
-		return task.Content{}, fmt.Errorf("the keys of the cluster at revision %d: %w", revision, err)
-	}
-	return found, nil
-}
-
-// smallAnswers refuses answers that are larger than the largest page, before they take memory.
-type smallAnswers struct{ etcdserverpb.KVClient }
-
-func (s smallAnswers) Range(ctx context.Context, r *etcdserverpb.RangeRequest, options ...grpc.CallOption) (*etcdserverpb.RangeResponse, error) {
-	return s.KVClient.Range(ctx, r, append(options, grpc.MaxCallRecvMsgSize(largestPage))...)
-}
-
-// WithSmallPages returns a KV that gets fewer keys than a request's limit if they exceed the largest page. That bounds
-// the reader's memory when large values follow small ones.
-func WithSmallPages(client *clientv3.Client) clientv3.KV {
-	return clientv3.NewKVFromKVClient(shrinkingPages{clientv3.RetryKVClient(client)}, client)
-}
-
-type shrinkingPages struct{ etcdserverpb.KVClient }
-
-func (s shrinkingPages) Range(
+func (s smallPages) Range(
 	ctx context.Context, r *etcdserverpb.RangeRequest, options ...grpc.CallOption,
 ) (*etcdserverpb.RangeResponse, error) {
-	for ; r.Limit > 1; r.Limit = max(1, r.Limit/8) {
-		page, err := smallAnswers(s).Range(ctx, r, options...)
+	for r.Limit = min(r.Limit, s.memory.PageKeys()); r.Limit > 1; r.Limit = max(1, r.Limit/8) {
+		page, err := s.KVClient.Range(ctx, r, append(options, grpc.MaxCallRecvMsgSize(largestPage))...)
 		if status.Code(err) != codes.ResourceExhausted {
 			return page, err
 		}
@@ -76,28 +48,52 @@ func (s shrinkingPages) Range(
 	return s.KVClient.Range(ctx, r, options...)
 }
 
-// digestPages gets all keys, page by page.
-func digestPages(revision int64, ceiling int, get func(from, end string, limit int64) (*clientv3.GetResponse, error)) (task.Content, error) {
-	d, limit := NewDigest(), sizing.FirstPageKeys
-	for pages := NewPages("\x00", "\x00"); ; {
-		page, err := get(pages.From, pages.End(), int64(limit))
-		if status.Code(err) == codes.ResourceExhausted && limit > 1 {
-			limit = max(1, limit/8)
-			continue
-		}
+// DigestCluster returns the digest of the keys that a cluster serves at a revision. See [Scan.Visit] for kv.
+func DigestCluster(ctx context.Context, kv clientv3.KV, revision int64) (task.Content, error) {
+	d := NewDigest()
+	if _, err := (Scan{From: FirstKey, End: BeyondAll, Revision: revision}).Visit(ctx, kv, d.Add); err != nil {
+		return task.Content{}, err
+	}
+	return d.Content(revision), nil
+}
+
+// Scan reads a range of keys.
+type Scan struct {
+	From, End string
+	// Revision is 0 to read each page at the current revision.
+	Revision int64
+	// Background reads small pages from a member that has the revision. That needs no leader, and blocks no client.
+	Background bool
+	// Duration, if set, ends the scan with the first page after that time.
+	Duration time.Duration
+}
+
+// Visit visits the keys in their order, and returns the end of the range that it has covered. kv should be the result
+// of [WithSmallPages].
+func (s Scan) Visit(ctx context.Context, kv clientv3.KV, visit func(*mvccpb.KeyValue)) (end string, err error) {
+	ceiling, began := pageKeys, time.Now()
+	options := []clientv3.OpOption{clientv3.WithRev(s.Revision)}
+	if s.Background {
+		ceiling, options = FewPageKeys, append(options, clientv3.WithSerializable())
+	}
+	for pages, limit := NewPages(s.From, s.End), sizing.FirstPageKeys; ; {
+		page, err := kv.Get(ctx, pages.From, append(options, clientv3.WithRange(pages.End()), clientv3.WithLimit(int64(limit)))...)
 		if err != nil {
-			return task.Content{}, err
+			return "", fmt.Errorf("the keys of the cluster at revision %d: %w", s.Revision, err)
 		}
 		size := 0
 		for _, kv := range page.Kvs {
-			d.Add(kv)
+			visit(kv)
 			size += len(kv.Key) + len(kv.Value)
 		}
 		if size > 0 {
 			limit = sizing.NextPageKeys(len(page.Kvs), size, ceiling)
 		}
 		if !pages.Advance(page) {
-			return d.Content(revision), nil
+			return s.End, nil
+		}
+		if s.Duration > 0 && time.Since(began) >= s.Duration {
+			return pages.From, nil
 		}
 	}
 }

@@ -1,46 +1,60 @@
 package keyscan
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // keySpace answers as etcd does, and counts the keys that it goes through.
 type keySpace struct {
+	etcdserverpb.KVClient
 	keys              []string
 	visited, requests int
-	// largest is more than what is taken of an answer; 0 without a limit.
-	largest int
+	// largeValue is the value of the keys that have "large" in their name, and loaded the size of the largest page.
+	largeValue []byte
+	loaded     int
 }
 
-func (k *keySpace) get(from, end string, limit int64) (*clientv3.GetResponse, error) {
-	first, _ := slices.BinarySearch(k.keys, from)
+func (k *keySpace) Range(
+	_ context.Context, r *etcdserverpb.RangeRequest, _ ...grpc.CallOption,
+) (*etcdserverpb.RangeResponse, error) {
+	first, _ := slices.BinarySearch(k.keys, string(r.Key))
 	last := len(k.keys)
-	if end != "\x00" {
+	if end := string(r.RangeEnd); end != BeyondAll {
 		last, _ = slices.BinarySearch(k.keys, end)
 	}
 	k.visited, k.requests = k.visited+last-first+1, k.requests+1
-	page, size := &clientv3.GetResponse{More: int64(last-first) > limit, Count: int64(last - first)}, 0
-	for _, key := range k.keys[first:min(last, first+int(limit))] {
+	page, size := &etcdserverpb.RangeResponse{More: int64(last-first) > r.Limit, Count: int64(last - first)}, 0
+	for _, key := range k.keys[first:min(last, first+int(r.Limit))] {
 		kv := &mvccpb.KeyValue{Key: []byte(key), ModRevision: 1}
 		if strings.Contains(key, "large") {
-			kv.Value = make([]byte, 1<<20)
+			kv.Value = k.largeValue
 		}
 		size += len(kv.Value)
 		page.Kvs = append(page.Kvs, kv)
 	}
-	if limit > 1 && k.largest > 0 && size > k.largest {
+	if k.loaded = max(k.loaded, size); r.Limit > 1 && size > largestPage {
 		return nil, status.Error(codes.ResourceExhausted, "grpc: received message larger than max")
 	}
 	return page, nil
+}
+
+func (k *keySpace) kv(memory task.Memory) clientv3.KV {
+	return clientv3.NewKVFromKVClient(smallPages{k, memory}, nil)
 }
 
 // All keys are read once, however they are distributed, and etcd goes through each of them a few times only.
@@ -71,7 +85,7 @@ func TestPagesOfKeys(t *testing.T) {
 			for _, key := range k.keys {
 				want.Add(&mvccpb.KeyValue{Key: []byte(key), ModRevision: 1})
 			}
-			found, err := digestPages(7, pageKeys, k.get)
+			found, err := DigestCluster(t.Context(), k.kv(task.Memory{Quota: 8 << 30}), 7)
 			if err != nil || found != want.Content(7) {
 				t.Fatalf("%d keys were found of %d, %v", found.Keys, len(k.keys), err)
 			}
@@ -88,23 +102,61 @@ func TestPages_MostRequestsFillAPage(t *testing.T) {
 	for n := range 30_000 {
 		k.keys = append(k.keys, fmt.Sprintf("/data/%07d", n))
 	}
-	found, err := digestPages(7, FewPageKeys, k.get)
+	found, err := DigestCluster(t.Context(), k.kv(task.Memory{}), 7)
 	if full := len(k.keys) / FewPageKeys; err != nil || found.Keys != 30_000 || k.requests > full*5/4 {
 		t.Errorf("found %d keys with %d requests for %d pages: %v", found.Keys, k.requests, full, err)
 	}
 }
 
-// Where keys are large, fewer are asked for at once.
-func TestPagesOfLargeKeys(t *testing.T) {
-	k := &keySpace{largest: largestPage}
-	for n := range 2000 {
-		k.keys = append(k.keys, fmt.Sprintf("key-%04d", n))
+func TestPages_FitTheMembersBudget(t *testing.T) {
+	for name, test := range map[string]struct {
+		memory      task.Memory
+		value, most int
+	}{
+		"a limit":                      {task.Memory{Limit: 200 << 20}, 1_500_000, 25 << 20},
+		"a limit and large requests":   {task.Memory{Limit: 400 << 20, Request: 10 << 20}, 10_000_000, 50 << 20},
+		"a request beyond the budget":  {task.Memory{Limit: 128 << 20, Request: 20 << 20}, 20_000_000, 20 << 20},
+		"a request size that was cut":  {task.Memory{Limit: 200 << 20, Request: 1 << 10}, 1_500_000, 25 << 20},
+		"no limit":                     {task.Memory{}, 1_500_000, 96 << 20},
+		"no limit, and large requests": {task.Memory{Quota: 2 << 30, Request: 10 << 20}, 10_000_000, 256 << 20},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := &keySpace{largeValue: make([]byte, test.value)}
+			for n := range 2000 {
+				k.keys = append(k.keys, fmt.Sprintf("key-%04d", n))
+			}
+			for n := range 200 {
+				k.keys = append(k.keys, fmt.Sprintf("key-large-%04d", n))
+			}
+			found, all := 0, Scan{From: FirstKey, End: BeyondAll}
+			_, err := all.Visit(t.Context(), k.kv(test.memory), func(*mvccpb.KeyValue) { found++ })
+			if err != nil || found != len(k.keys) || k.loaded > test.most {
+				t.Errorf("found %d keys, with a page of %d MiB: %v", found, k.loaded>>20, err)
+			}
+		})
 	}
-	for n := range 100 {
-		k.keys = append(k.keys, fmt.Sprintf("large-%04d", n))
+}
+
+func TestScan_PartsCoverEachKeyOnce(t *testing.T) {
+	k := &keySpace{}
+	for n := range 3000 {
+		k.keys = append(k.keys, fmt.Sprintf("/data/%d/%04d", n/700, n))
 	}
-	found, err := digestPages(7, pageKeys, k.get)
-	if err != nil || found.Keys != 2100 {
-		t.Errorf("%d keys were found, %v", found.Keys, err)
+	var timed, bounded []string
+	parts, kv := 0, k.kv(task.Memory{})
+	for from := FirstKey; parts == 0 || from != BeyondAll; parts++ {
+		end, err := Scan{From: from, End: BeyondAll, Duration: time.Nanosecond}.Visit(t.Context(), kv,
+			func(kv *mvccpb.KeyValue) { timed = append(timed, string(kv.Key)) })
+		if err != nil {
+			t.Fatal(err)
+		}
+		from, err = Scan{From: from, End: end}.Visit(t.Context(), kv,
+			func(kv *mvccpb.KeyValue) { bounded = append(bounded, string(kv.Key)) })
+		if err != nil || from != end || len(bounded) != len(timed) {
+			t.Fatalf("part %d ends at %q after %d keys, want %q and %d: %v", parts, from, len(bounded), end, len(timed), err)
+		}
+	}
+	if parts < 100 || !slices.Equal(timed, k.keys) || !slices.Equal(bounded, k.keys) {
+		t.Errorf("%d parts had %d keys, want %d", parts, len(timed), len(k.keys))
 	}
 }

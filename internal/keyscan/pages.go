@@ -3,8 +3,8 @@ package keyscan
 
 import clientv3 "go.etcd.io/etcd/client/v3"
 
-// beyondAll is the range end that etcd interprets as "no upper limit".
-const beyondAll = "\x00"
+// FirstKey is the lowest key, and BeyondAll the range end that etcd interprets as "no upper limit".
+const FirstKey, BeyondAll = "\x00", "\x00"
 
 // cheapCount is how many keys etcd counts in less time than another request takes.
 const cheapCount = 1024
@@ -32,7 +32,7 @@ func (p *Pages) End() string {
 	if p.kept != "" {
 		return p.kept
 	}
-	if end := rangeEnd(p.From, p.common, p.span); end != beyondAll && (p.end == beyondAll || end < p.end) {
+	if end := rangeEnd(p.From, p.common, p.span); end != BeyondAll && (p.end == BeyondAll || end < p.end) {
 		return end
 	}
 	return p.end

@@ -117,14 +117,6 @@ type BackupDeletion struct {
 	DryRun bool `json:"dryRun,omitempty"`
 }
 
-// Memory determines how much history a member can load for a watch. The sizes are in bytes.
-type Memory struct {
-	// Limit is the lowest memory limit of the members, or 0 if they have none.
-	Limit int64 `json:"limit,omitempty"`
-	// Quota is their quota if they have no limit.
-	Quota int64 `json:"quota,omitempty"`
-}
-
 // Secondary is a store that holds a copy of a cluster's backups and archive. Its files are mounted below [SecondaryRoot].
 type Secondary struct {
 	Store    Store         `json:"store"`

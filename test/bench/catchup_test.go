@@ -35,6 +35,7 @@ func TestBenchCatchUp(t *testing.T) {
 	run("mirror", (*catchUpBench).measureMirror)
 	run("history", (*catchUpBench).measureHistory)
 	run("values", (*catchUpBench).measureValues)
+	run("values_in_pages", (*catchUpBench).measurePages)
 	run("deletion", (*catchUpBench).measureDeletions)
 	run("mixed", (*catchUpBench).measureMixed)
 	run("one_key", (*catchUpBench).measureOneKey)

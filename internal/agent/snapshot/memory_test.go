@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
@@ -47,7 +48,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	})
 	t.Logf("and read back in %s with at most %d MiB", time.Since(began), read>>20)
 	compared := heap.Peak(func() {
-		if found, err := keyscan.DigestCluster(t.Context(), m.Client, m.Revision(t)); err != nil || found.Keys != 200 {
+		if found, err := keyscan.DigestCluster(t.Context(), keyscan.WithSmallPages(m.Client, task.Memory{}), m.Revision(t)); err != nil || found.Keys != 200 {
 			t.Fatalf("compared are %+v, %v", found, err)
 		}
 	})

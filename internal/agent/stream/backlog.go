@@ -1,7 +1,6 @@
 package stream
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,8 +19,8 @@ import (
 const (
 	// Beyond MaxBacklog revisions or cheapBytes, a watch slows the member's writes more than a snapshot.
 	MaxBacklog, cheapBytes = 20_000, 32 << 20
-	// A backlog may take 1/memoryShare of the member's memory. Without a known limit, a member has minMemory at least.
-	memoryShare, minMemory = 8, 384 << 20
+	// Without a known limit, a member has minMemory at least.
+	minMemory = 384 << 20
 	// A watch adds up to four times its backlog to the member's heap. A watch of some keys therefore keeps half of the
 	// budget in reserve, up to maxReserve.
 	maxReserve = 256 << 20
@@ -75,7 +74,7 @@ func (b *Backlog) bound() int64 {
 
 // budget returns how large a backlog the member can afford. If its limit is unknown, it has at least the assumed memory.
 func (b *Backlog) budget(assumed int64) int64 {
-	return max(cmp.Or(b.memory.Limit, max(assumed, b.database, minMemory))/memoryShare, minRevisions*revisionBytes)
+	return b.memory.Budget(max(assumed, b.database, minMemory))
 }
 
 // Read chooses how the changes of w are read, and calls watch or snapshot to read them.

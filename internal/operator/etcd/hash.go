@@ -5,14 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"slices"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -21,8 +19,6 @@ import (
 const (
 	hashTimeout = 2 * time.Minute
 	slowestRead = 10 << 20
-	// digestSlowdown is how much more time a digest gets, because it takes a request for every few keys.
-	digestSlowdown = 5
 )
 
 // Hashes asks members for the hash of all their keys and values up to a revision, one after the other: a member reads all its data for that, and
@@ -70,27 +66,6 @@ func (p *Pool) hashesAt(ctx context.Context, endpoints []Endpoint, revision int6
 			}
 			hashes = append(hashes, state.DataHash{Member: endpoint.Member, Hash: answer.Hash, Compacted: answer.CompactRevision, Revision: answer.Header.Revision})
 			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
-	}
-	return hashes, nil
-}
-
-// Digests reads the keys of a revision from each member in turn, and returns a checksum for each. It takes longer than [Pool.Hashes] and omits the
-// history, but blocks no client. The two kinds of checksum cannot be compared with each other.
-func (p *Pool) Digests(ctx context.Context, endpoints []Endpoint, revision int64) ([]state.DataHash, error) {
-	var hashes []state.DataHash
-	for _, endpoint := range endpoints {
-		limit, err := p.hashLimit(ctx, endpoint)
-		if err != nil {
-			return nil, err
-		}
-		err = p.call(ctx, endpoint.Address, "reading the keys", digestSlowdown*limit, func(ctx context.Context, c *clientv3.Client) error {
-			content, err := keyscan.DigestMember(ctx, c, revision)
-			hashes = append(hashes, state.DataHash{Member: endpoint.Member, Hash: crc32.ChecksumIEEE([]byte(content.Digest)), Revision: revision})
-			return err
 		})
 		if err != nil {
 			return nil, err

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -22,7 +23,11 @@ import (
 func BenchmarkHashes(b *testing.B) { benchmarkChecksums(b, (*etcd.Pool).Hashes) }
 
 // BenchmarkDigests is BenchmarkHashes for the comparison of large members.
-func BenchmarkDigests(b *testing.B) { benchmarkChecksums(b, (*etcd.Pool).Digests) }
+func BenchmarkDigests(b *testing.B) {
+	benchmarkChecksums(b, func(pool *etcd.Pool, ctx context.Context, endpoints []etcd.Endpoint, _ int64) ([]state.DataHash, error) {
+		return pool.Digests(ctx, endpoints, task.Memory{})
+	})
+}
 
 func benchmarkChecksums(b *testing.B, checksums func(*etcd.Pool, context.Context, []etcd.Endpoint, int64) ([]state.DataHash, error)) {
 	b.Helper()

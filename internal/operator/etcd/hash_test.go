@@ -16,6 +16,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -91,7 +92,7 @@ func TestHashes(t *testing.T) {
 			if groups := state.SameData(hashes); err != nil || len(groups) != 2 || len(groups[1]) != 1 || groups[1][0].Member != followers[1].name {
 				t.Errorf("%s was changed: %+v, %v", followers[1].name, hashes, err)
 			}
-			hashes, err = pool.Digests(ctx, c.endpoints(), revision)
+			hashes, err = pool.Digests(ctx, c.endpoints(), task.Memory{})
 			if groups := state.SameData(hashes); err != nil || len(groups) != 2 || len(groups[1]) != 1 || groups[1][0].Member != followers[1].name {
 				t.Errorf("only the digest of %s should differ: %+v, %v", followers[1].name, hashes, err)
 			}

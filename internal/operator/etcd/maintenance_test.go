@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
@@ -46,7 +47,7 @@ func TestCompactAndMeasure(t *testing.T) {
 			if _, err := m.Get(ctx, "lock-77", clientv3.WithRev(last)); err != nil {
 				t.Error(err)
 			}
-			largest, err := pool.LargestPrefixes(ctx, m.Endpoint)
+			largest, err := pool.LargestPrefixes(ctx, m.Endpoint, task.Memory{})
 			if err != nil || len(largest) != 3 {
 				t.Fatalf("%v, %v", largest, err)
 			}
@@ -56,7 +57,7 @@ func TestCompactAndMeasure(t *testing.T) {
 			for n := range 600 {
 				put(fmt.Sprintf("tenant/%d/a", n), 1000)
 			}
-			if largest, err = pool.LargestPrefixes(ctx, m.Endpoint); err != nil || largest[0].Prefix != "tenant/" || largest[0].Keys != 600 {
+			if largest, err = pool.LargestPrefixes(ctx, m.Endpoint, task.Memory{}); err != nil || largest[0].Prefix != "tenant/" || largest[0].Keys != 600 {
 				t.Errorf("too many prefixes to look at: %v, %v", largest, err)
 			}
 			put("/sessions/secret-id", 900_000)
@@ -64,7 +65,7 @@ func TestCompactAndMeasure(t *testing.T) {
 			for n := range 10 {
 				put(fmt.Sprint("/tokens/secret7/", n), 90_000)
 			}
-			largest, err = pool.LargestPrefixes(ctx, m.Endpoint)
+			largest, err = pool.LargestPrefixes(ctx, m.Endpoint, task.Memory{})
 			if err != nil || largest[0].Prefix != "(other keys)" || largest[1].Prefix != "/tokens/" || largest[2].Prefix != "tenant/" {
 				t.Errorf("the prefixes must have no part that identifies a key: %v, %v", largest, err)
 			}

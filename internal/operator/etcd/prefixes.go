@@ -8,11 +8,13 @@ import (
 	"slices"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
@@ -22,8 +24,8 @@ const (
 	minPrefixKeys = 10
 	// otherKeys stands for the keys without such a prefix.
 	otherKeys = "(other keys)"
-	// The keys are read in pages of at most pageKeys, for measureFor at most.
-	pageKeys, measureFor = 1000, 10 * time.Second
+	// measureFor is how long the keys are read at most.
+	measureFor = 10 * time.Second
 )
 
 // directories matches the first one and two directories of a key, as far as their names are lowercase words. Every viewer
@@ -32,23 +34,14 @@ var directories = regexp.MustCompile(`^(/?(?:k8s|[a-z._-]){1,20}[/:|])(?:(?:k8s|
 
 // LargestPrefixes returns the prefixes whose keys and values take most space, such as /registry/pods/. It reads all keys, so it suits only small
 // databases.
-func (p *Pool) LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.KeyPrefix, error) {
+func (p *Pool) LargestPrefixes(ctx context.Context, address string, memory task.Memory) ([]v1alpha1.KeyPrefix, error) {
 	found := prefixSizes{}
 	err := p.call(ctx, address, "finding the largest key prefixes", measureFor, func(ctx context.Context, c *clientv3.Client) error {
-		for from, revision, limit, more := "\x00", int64(0), sizing.FirstPageKeys, true; more; {
-			page, err := c.Get(ctx, from, clientv3.WithFromKey(), clientv3.WithLimit(int64(limit)), clientv3.WithRev(revision), clientv3.WithSerializable())
-			if err != nil {
-				return err
-			}
-			size := 0
-			for _, kv := range page.Kvs {
-				found.add(cmp.Or(string(directories.Find(kv.Key)), otherKeys), 1, int64(len(kv.Key)+len(kv.Value)))
-				from, size = string(kv.Key)+"\x00", size+len(kv.Key)+len(kv.Value)
-			}
-			limit = sizing.NextPageKeys(len(page.Kvs), size, min(2*limit, pageKeys))
-			revision, more = cmp.Or(revision, page.Header.Revision), page.More
-		}
-		return nil
+		all := keyscan.Scan{From: keyscan.FirstKey, End: keyscan.BeyondAll, Background: true}
+		_, err := all.Visit(ctx, keyscan.WithSmallPages(c, memory), func(kv *mvccpb.KeyValue) {
+			found.add(cmp.Or(string(directories.Find(kv.Key)), otherKeys), 1, int64(len(kv.Key)+len(kv.Value)))
+		})
+		return err
 	})
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // useSigningKey makes members that start from now on issue JWTs signed with the key.
@@ -45,11 +46,11 @@ func TestSession_RenewsJWTAfterRoleChange(t *testing.T) {
 			c.turnOn(pool)
 			c.login = login("first", secrets[state.OperatorUser])
 			c.await(pool, "the member is healthy", c.allServe)
-			if _, err := pool.LargestPrefixes(t.Context(), c.members[0].address()); err != nil {
+			if _, err := pool.LargestPrefixes(t.Context(), c.members[0].address(), task.Memory{}); err != nil {
 				t.Fatal(err)
 			}
 			c.change(pool, state.AuthStep{Change: state.AddRole, Role: "another"})
-			if _, err := pool.LargestPrefixes(t.Context(), c.members[0].address()); err != nil {
+			if _, err := pool.LargestPrefixes(t.Context(), c.members[0].address(), task.Memory{}); err != nil {
 				t.Errorf("reading keys after the change: %v", err)
 			}
 		})

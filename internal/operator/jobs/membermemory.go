@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math/bits"
+	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +21,11 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 	if err := reader.List(ctx, &pods, client.InNamespace(c.Namespace), client.MatchingLabels(c.Names().Selector())); err != nil {
 		return memory, fmt.Errorf("listing the pods of %s/%s: %w", c.Namespace, c.Name, err)
 	}
+	return MemoryOf(c, pods.Items), nil
+}
+
+// MemoryOf is [MemberMemory] for pods that have already been read.
+func MemoryOf(c resources.Cluster, pods []corev1.Pod) (memory task.Memory) {
 	add := func(container string, has *corev1.ResourceRequirements) {
 		if container == naming.ContainerName && has != nil && !has.Limits.Memory().IsZero() {
 			limit := max(has.Limits.Memory().Value()-c.MemorySize(), 1)
@@ -27,7 +33,7 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 		}
 	}
 	add(naming.ContainerName, c.Spec.PodTemplate.Spec.Resources)
-	for _, pod := range pods.Items {
+	for _, pod := range pods {
 		for _, container := range pod.Spec.Containers {
 			add(container.Name, &container.Resources)
 		}
@@ -35,10 +41,11 @@ func MemberMemory(ctx context.Context, reader client.Reader, c resources.Cluster
 			add(status.Name, status.Resources)
 		}
 	}
+	memory.Request, _ = strconv.ParseInt(string(c.Spec.Config["max-request-bytes"]), 0, 64) // Unset is 0.
 	if memory.Limit == 0 {
 		memory.Quota = c.Settings().LargestDatabase()
 	}
-	return memory, nil
+	return memory
 }
 
 // RoundMemory rounds the limit down to 192 MiB, 384 MiB, 768 MiB and so on, for an agent that each change would restart.

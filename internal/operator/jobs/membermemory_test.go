@@ -48,6 +48,14 @@ func TestMemberMemory_IsTheLowestLimitThatAMemberCanHave(t *testing.T) {
 	}
 }
 
+func TestMemoryOf_HasTheRequestSize(t *testing.T) {
+	c := resources.Cluster{EtcdCluster: controllertest.Demo()}
+	c.Spec.Config = map[string]v1alpha1.ConfigValue{"max-request-bytes": "10485760"}
+	if got := jobs.MemoryOf(c, nil); got.Request != 10<<20 {
+		t.Errorf("got %+v", got)
+	}
+}
+
 // A change would restart the archiver.
 func TestMemberMemory_IsUnchangedWhenARestoreClearsTheQuotaInTheStatus(t *testing.T) {
 	c := resources.Cluster{EtcdCluster: controllertest.Demo()}

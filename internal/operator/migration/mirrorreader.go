@@ -36,6 +36,11 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 	}}
 	_, o.Annotated = c.Annotations[v1alpha1.AnnotationMirrors]
 	o.CutOverRequested = o.Wanted && c.Spec.Bootstrap.Mirror == v1alpha1.MirrorCutOver
+	if o.Wanted {
+		if o.cluster.Memory, err = jobs.MemberMemory(ctx, r.Client, c); err != nil {
+			return nil, err
+		}
+	}
 	if o.live, err = jobs.OwnDeployment(ctx, r.Client, c.EtcdCluster, o.Deployment.Name); err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ func CutOverAgent(c resources.Cluster, agents jobs.Agents) jobs.Agent {
 
 func mirrorAgent(c resources.Cluster, agents jobs.Agents, kind task.Kind, name string) jobs.Agent {
 	agent := jobs.ClusterAgent(c, agents, name)
-	agent.Task.Kind = kind
+	agent.Task.Kind, agent.Task.Memory = kind, jobs.RoundMemory(c.Memory)
 	if len(agent.Task.Members) == 0 {
 		// It is there before they serve: leases would expire that nobody renews.
 		for _, name := range c.Names().FirstMembers() {

@@ -142,6 +142,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restoreplan.Compare {
 		jobs.AddMemberAccess(r.Cluster, &agent)
+		agent.Task.Memory = r.Cluster.Memory
 		agent.Task.Restore.Expected = &task.Content{Revision: r.Status.Revision, Keys: r.Status.Keys, Digest: r.Status.Digest}
 		return agent
 	}

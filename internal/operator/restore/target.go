@@ -15,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -34,6 +35,9 @@ func (r *Reader) restoredCluster(ctx context.Context, built *Target, observed *O
 		return err
 	}
 	if built.Cluster, err = inventory.WithMemberAddresses(ctx, r.Reader, r.Cluster(cluster)); err != nil {
+		return err
+	}
+	if built.Cluster.Memory, err = jobs.MemberMemory(ctx, r.Cache, built.Cluster); err != nil {
 		return err
 	}
 	if err := r.readRevisions(ctx, built); err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
 
@@ -35,8 +36,8 @@ func (silent) Hashes(context.Context, []etcd.Endpoint, int64) ([]state.DataHash,
 	return nil, nil
 }
 
-func (m silent) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
-	return m.Hashes(ctx, endpoints, revision)
+func (m silent) Digests(ctx context.Context, endpoints []etcd.Endpoint, _ task.Memory) ([]state.DataHash, error) {
+	return m.Hashes(ctx, endpoints, 0)
 }
 
 func (silent) Compacted(context.Context, etcd.Endpoint, int64) (bool, error) { return false, nil }
@@ -49,7 +50,9 @@ func (silent) Metrics(context.Context, etcd.Endpoint) (etcd.Metrics, error) {
 	return etcd.Metrics{}, errors.New("it does not say")
 }
 
-func (silent) LargestPrefixes(context.Context, string) ([]v1alpha1.KeyPrefix, error) { return nil, nil }
+func (silent) LargestPrefixes(context.Context, string, task.Memory) ([]v1alpha1.KeyPrefix, error) {
+	return nil, nil
+}
 
 // A cluster that is being changed is looked at many times a second: its Secrets are read once in ten seconds then, but each time while
 // anything about them has to be changed.

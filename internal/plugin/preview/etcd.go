@@ -21,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // applied is the raft index of members that are up to date.
@@ -383,7 +384,7 @@ func (m *members) Compact(context.Context, string, int64) error { return nil }
 func (m *members) Defragment(context.Context, string, time.Duration) error { return nil }
 
 // LargestPrefixes implements observe.Etcd.
-func (m *members) LargestPrefixes(context.Context, string) ([]v1alpha1.KeyPrefix, error) {
+func (m *members) LargestPrefixes(context.Context, string, task.Memory) ([]v1alpha1.KeyPrefix, error) {
 	return nil, nil
 }
 
@@ -399,8 +400,8 @@ func (m *members) Hashes(_ context.Context, endpoints []etcd.Endpoint, revision 
 }
 
 // Digests implements observe.Etcd.
-func (m *members) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
-	return m.Hashes(ctx, endpoints, revision)
+func (m *members) Digests(ctx context.Context, endpoints []etcd.Endpoint, _ task.Memory) ([]state.DataHash, error) {
+	return m.Hashes(ctx, endpoints, 0)
 }
 
 // Compacted implements observe.Etcd.

@@ -5522,6 +5522,15 @@ spec:
                     type: string
                   differs:
                     type: boolean
+                  error:
+                    maxLength: 1024
+                    type: string
+                  failedAt:
+                    format: date-time
+                    type: string
+                  failures:
+                    format: int32
+                    type: integer
                   revision:
                     format: int64
                     type: integer

@@ -210,8 +210,13 @@ func TestReportsComparisons(t *testing.T) {
 		t.Errorf("compared by etcd: %+v", got)
 	}
 	o.Compared.ByEtcd, o.Compared.Error = false, "different compact revisions"
-	if got := decision.Decide(o).Report.Data(); !equality.Semantic.DeepEqual(got, o.Cluster.Recorded.Data()) {
-		t.Errorf("not compared: %+v", got)
+	want := o.Cluster.Recorded.Data()
+	want.Failures, want.FailedAt, want.Error = 1, reporting.TimeTo(o.Now), o.Compared.Error
+	for range 2 { // The reader returns the same result until it compares again.
+		o.Cluster.Recorded = decision.Decide(o).Report
+		if got := o.Cluster.Recorded.Data(); !equality.Semantic.DeepEqual(got, want) {
+			t.Errorf("not compared: %+v", got)
+		}
 	}
 }
 

@@ -85,6 +85,9 @@ func (w *world) observe() state.Observation {
 		for _, name := range due.Members {
 			o.Compared.Hashes = append(o.Compared.Hashes, state.DataHash{Member: name, Hash: w.answers[name].data, Revision: 100})
 		}
+		if w.comparisonFails {
+			o.Compared.Hashes, o.Compared.Error = nil, "etcdserver: mvcc: required revision has been compacted"
+		}
 	}
 	if plan.AsksLeader(o) != "" {
 		o.Etcd.Connected = w.connections()

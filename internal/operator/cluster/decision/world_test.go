@@ -32,6 +32,8 @@ type world struct {
 	listHidden bool
 	// leaderMute: the leader does not say whom it is connected with.
 	leaderMute bool
+	// comparisonFails: the members cannot be compared.
+	comparisonFails bool
 	// disconnected are the pairs of voters that have not connected yet.
 	disconnected []state.Cut
 	// list is etcd's member list, in the order in which members were added. It is formed with the founders as soon as
@@ -469,6 +471,8 @@ func (w *world) tellEtcd(words []string) {
 			w.listHidden = true
 		case "mute":
 			w.leaderMute = true
+		case "comparison":
+			w.comparisonFails = value == "fails"
 		case "disconnected":
 			from, to, _ := strings.Cut(value, ",")
 			w.disconnected = append(w.disconnected, state.Cut{From: from, To: to})

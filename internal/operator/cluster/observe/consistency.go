@@ -85,7 +85,7 @@ func (r *Reader) compareVoters(ctx context.Context, hashing *Hashing, observed O
 		}
 	}
 	began := time.Now()
-	made := r.compare(ctx, due, endpoints, largestData(observed.Etcd) > task.MostHashed)
+	made := r.compare(ctx, observed, due, endpoints)
 	made.At = observed.Now
 	if ctx.Err() == nil { // Else the cluster is gone.
 		hashing.forPlan.Store(&comparison{observed.Etcd.List.ClusterID, due.Members, due.Cause, made, r.Now(), time.Since(began)})
@@ -103,12 +103,14 @@ func (r *Reader) comparedByEtcd(ctx context.Context, observed Observed, endpoint
 }
 
 // compare gets a checksum from each member in turn. Only a sign of inconsistent data justifies blocking the clients of a large member.
-func (r *Reader) compare(ctx context.Context, due plan.DueComparison, endpoints []etcd.Endpoint, large bool) state.Comparison {
-	checksums := r.Etcd.Hashes
-	if large && due.Cause == state.Regular {
-		checksums = r.Etcd.Digests
+func (r *Reader) compare(ctx context.Context, observed Observed, due plan.DueComparison, endpoints []etcd.Endpoint) state.Comparison {
+	var hashes []state.DataHash
+	var err error
+	if largestData(observed.Etcd) > task.MostHashed && due.Cause == state.Regular {
+		hashes, err = r.Etcd.Digests(ctx, endpoints, observed.Desired.Memory)
+	} else {
+		hashes, err = r.Etcd.Hashes(ctx, endpoints, due.Revision)
 	}
-	hashes, err := checksums(ctx, endpoints, due.Revision)
 	if err != nil {
 		return state.Comparison{Revision: due.Revision, Error: err.Error()}
 	}
@@ -136,7 +138,8 @@ func (r *Reader) compareCompacted(ctx context.Context, endpoints []etcd.Endpoint
 // something says that the data differs. A member that has just hashed its data may have answered nobody meanwhile, and counts all the same.
 func (c comparison) answers(due plan.DueComparison, cluster string, now time.Time) bool {
 	lacks := func(member string) bool { return !slices.Contains(c.members, member) }
-	outdated := c.cluster != cluster || c.result.At.Before(due.RestartedAt)
+	// A failed comparison waits even after a restart, which it may have caused.
+	outdated := c.cluster != cluster || c.result.Error == "" && c.result.At.Before(due.RestartedAt)
 	if outdated || slices.ContainsFunc(due.Members, lacks) || len(c.members) != len(due.Members) && now.Sub(c.at).Abs() >= alarmCounts {
 		return false
 	}

@@ -51,9 +51,9 @@ func (h *hashedData) Hashes(_ context.Context, endpoints []etcd.Endpoint, revisi
 	return hashes, nil
 }
 
-func (h *hashedData) Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
+func (h *hashedData) Digests(ctx context.Context, endpoints []etcd.Endpoint, _ task.Memory) ([]state.DataHash, error) {
 	h.asked = append(h.asked, "digests")
-	return h.Hashes(ctx, endpoints, revision)
+	return h.Hashes(ctx, endpoints, 100)
 }
 
 func (h *hashedData) Compacted(_ context.Context, endpoint etcd.Endpoint, revision int64) (bool, error) {
@@ -353,4 +353,23 @@ func TestNoRoundWaitsForHashes(t *testing.T) {
 			t.Error("what they said is remembered")
 		}
 	})
+}
+
+func TestFailedComparison_WaitsAfterARestart(t *testing.T) {
+	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
+	members := hashedData{err: errors.New("connection reset by peer")}
+	cache := fake.NewClientBuilder().WithScheme(kinds.Scheme()).Build()
+	reader := Reader{Reader: &kube.Reader{Cache: cache, Now: func() time.Time { return now }}, Etcd: &members}
+	for _, step := range []struct {
+		after    time.Duration
+		compares bool
+	}{{0, true}, {time.Minute, false}, {5 * time.Minute, false}, {5 * time.Minute, true}} {
+		now, members.asked = now.Add(step.after), nil
+		seen := settled(now)
+		seen.Members[1].Pod.RunningSince, seen.Members[1].Pod.InitialCheckOff = now.Add(-time.Second), true
+		seen.Etcd.Statuses[1].DBSizeInUse = task.MostHashed + 1
+		if got := reader.compared(t.Context(), seen); got.Error == "" || (len(members.asked) > 0) != step.compares {
+			t.Errorf("at %s: got %+v after the requests %q", now.Format(time.TimeOnly), got, members.asked)
+		}
+	}
 }

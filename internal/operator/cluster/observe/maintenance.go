@@ -87,7 +87,7 @@ func (r *Reader) largestKeys(ctx context.Context, observed Observed) []v1alpha1.
 				continue
 			}
 			// Without an answer it is asked again in an hour: nothing depends on it.
-			keys, err := r.Etcd.LargestPrefixes(ctx, observed.Endpoints[endpoint].Address)
+			keys, err := r.Etcd.LargestPrefixes(ctx, observed.Endpoints[endpoint].Address, observed.Desired.Memory)
 			if err != nil {
 				keys = last.keys
 			}

@@ -24,6 +24,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
@@ -35,6 +36,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Etcd asks the members of a cluster.
@@ -53,10 +55,10 @@ type Etcd interface {
 	// Hashes are those of members' data at a revision, and Compacted is whether what the cluster had then has been compacted.
 	Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
 	Compacted(ctx context.Context, endpoint etcd.Endpoint, revision int64) (bool, error)
-	// Digests returns a checksum of the keys that each member serves at a revision. Unlike Hashes, it blocks no client.
-	Digests(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error)
+	// Digests returns a checksum of the keys that each member serves. Unlike Hashes, it blocks no client.
+	Digests(ctx context.Context, endpoints []etcd.Endpoint, memory task.Memory) ([]state.DataHash, error)
 	// LargestPrefixes are the keys that take most.
-	LargestPrefixes(ctx context.Context, address string) ([]v1alpha1.KeyPrefix, error)
+	LargestPrefixes(ctx context.Context, address string, memory task.Memory) ([]v1alpha1.KeyPrefix, error)
 }
 
 // Reader observes clusters. It writes nothing and decides nothing.
@@ -189,6 +191,7 @@ func setDesired(observed *Observed, c resources.Cluster, cluster *v1alpha1.EtcdC
 	class := sizeClass(next, recorded, held.Objects)
 	next.SkipsInitialCheck = skipsInitialCheck(next, class, recorded.History())
 	mesh := meshMode(c, held.Objects, observed.Migration.StatefulSet)
+	next.Memory = jobs.MemoryOf(next, held.Pods)
 	next.InMesh = mesh == v1alpha1.MeshInherited
 	enforced := observed.Auth.Enforced && !authplan.MayAcceptOldPasswords(observed.Auth, recorded.Auth)
 	next.BlocksClients = auth.BlocksClients(c, held.Objects, enforced || refused(observed.Etcd))

@@ -83,6 +83,9 @@ func uncheckedRestart(o state.Observation) (last time.Time) {
 // dataCheckDue is whether it is time for the regular comparison.
 func dataCheckDue(o state.Observation) bool {
 	every, last := o.Cluster.Spec.DataCheckInterval, reporting.TimeOf(o.Cluster.Recorded.Data().ComparedAt)
+	if o.Cluster.Recorded.Data().Failures > 0 {
+		return every > 0
+	}
 	if last.IsZero() && o.Cluster.Spec.Bootstrap == "" {
 		// Its members have begun with nothing, and so with the same. The clock of the API server may be a little ahead.
 		return every > 0 && o.Now.Sub(o.Cluster.Made).Abs() >= every

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -22,9 +23,25 @@ func reportData(v *state.View) v1alpha1.DataCheckStatus {
 		}
 	case v.Etcd.List.Known && v.Voters() == 1:
 		now.Differs = false // An only voter differs from nobody.
+		now.Failures, now.FailedAt, now.Error = 0, nil, ""
+	case v.Cluster.Spec.DataCheckInterval == 0:
+		now.Failures, now.FailedAt, now.Error = 0, nil, ""
+	case !c.At.IsZero() && c.Error != "" && v.SuspectsData() == state.Regular && !c.At.Equal(reporting.TimeOf(last.FailedAt)):
+		now.Failures, now.FailedAt, now.Error = last.Failures+1, reporting.TimeTo(c.At), fmt.Sprintf("%.1024s", c.Error)
 	}
 	now.Alarm = v.RaisedAlarm() == state.AlarmCorrupt && (!v.Etcd.List.Known || v.SuspectsData() == state.Alarm)
 	return now
+}
+
+// failingDataCheck reports a regular comparison that keeps failing. A single one can fail because a member restarts.
+func failingDataCheck(v *state.View) reporting.Problem {
+	check := reportData(v)
+	if check.Failures < 2 {
+		return reporting.Problem{}
+	}
+	return reporting.Problem{Reason: v1alpha1.ReasonDataCheckFailing, Message: fmt.Sprintf(
+		"the last %d comparisons of the members' data have failed: %s. See docs/troubleshooting.md#the-data-check-keeps-failing",
+		check.Failures, check.Error)}
 }
 
 // mostWrong is how many of them are remembered. Their backups are marked within seconds.

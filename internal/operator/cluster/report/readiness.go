@@ -78,7 +78,7 @@ func progressForReadiness(r state.Report, pending plan.Pending, degraded reporti
 // IsWarning reports whether all members serve despite a problem.
 func IsWarning(reason reporting.Reason) bool {
 	return reason == v1alpha1.ReasonSlowDisk || reason == v1alpha1.ReasonClockDiffers || reason == v1alpha1.ReasonQuotaTooSmall ||
-		reason == v1alpha1.ReasonPodNotReady
+		reason == v1alpha1.ReasonPodNotReady || reason == v1alpha1.ReasonDataCheckFailing
 }
 
 // hasPendingChanges reports whether the members differ from the spec in their number, their pods or their volumes.
