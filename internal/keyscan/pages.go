@@ -3,8 +3,12 @@ package keyscan
 
 import clientv3 "go.etcd.io/etcd/client/v3"
 
-// FirstKey is the lowest key, and BeyondAll the range end that etcd interprets as "no upper limit".
-const FirstKey, BeyondAll = "\x00", "\x00"
+const (
+	// FirstKey is the lowest key.
+	FirstKey = "\x00"
+	// BeyondAll is the range end that etcd interprets as "no upper limit".
+	BeyondAll = "\x00"
+)
 
 // cheapCount is how many keys etcd counts in less time than another request takes.
 const cheapCount = 1024

@@ -78,8 +78,7 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 			return keys, err
 		}
 	}
-	outdated := current == "" || len(keys.Needed) < len(stored) || len(keys.lost(current)) > 0
-	if keys.Problem.IsZero() && (outdated || !keys.retained && !metav1.IsControlledBy(keys.Secret, c.EtcdCluster)) {
+	if keys.Problem.IsZero() && keys.mustBeWritten(c, len(stored)) {
 		keys.SecretDue = c.Names().TokenKeySecretName()
 	}
 	if !keys.JWT { // The key is only kept for the members that have yet to switch to simple tokens.
@@ -91,6 +90,12 @@ func readTokenKeys(ctx context.Context, live client.Reader, c resources.Cluster,
 	}
 	keys.AwaitsFirstKey = current == "" && len(members) == 0
 	return keys, nil
+}
+
+// mustBeWritten reports whether the Secret with this many keys lacks one, has an unused one, or has the wrong owner.
+func (k *TokenKeys) mustBeWritten(c resources.Cluster, stored int) bool {
+	return k.current == "" || len(k.lost(k.current)) > 0 || len(k.Needed) < stored ||
+		!k.retained && !metav1.IsControlledBy(k.Secret, c.EtcdCluster)
 }
 
 // readStored returns the keys in the Secret, and records its history and whether it is retained.

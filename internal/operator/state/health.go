@@ -19,14 +19,19 @@ func (v *View) assessHealth(m *MemberView) {
 		m.Problem.Message = "the data of member " + m.Name + " is being moved through PVC " + pvc + ", which must be kept"
 	}
 	m.Serves = m.Healthy || m.Problem.Reason == v1alpha1.ReasonAlarmRaised && !v.IsCorrupt(m)
-	m.Starting = IsStartupReason(m.Problem.Reason) && (v.Waking() && !v.hangsAtStart(m) || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m)) &&
-		!v.JoinNeedsUser(m)
+	m.Starting = v.isStarting(m)
 	s := m.Status
 	if !s.Answered || v.ClusterID != "" && s.ClusterID != v.ClusterID {
 		return
 	}
 	m.Leads = s.LeaderID != "" && s.LeaderID == s.ID && !m.WrongMember && !v.Etcd.HasStaleTerm(s)
 	m.Lag, m.CaughtUp = v.Etcd.lag(s)
+}
+
+// isStarting reports whether a member is unhealthy only because it is starting for the first time, or after a stop.
+func (v *View) isStarting(m *MemberView) bool {
+	expected := v.Waking() && !v.hangsAtStart(m) || !m.Marked() && !v.everAnswered(m.Name) && !v.overdue(m)
+	return IsStartupReason(m.Problem.Reason) && expected && !v.JoinNeedsUser(m)
 }
 
 // caughtUpEntries is how many raft entries a member may be behind and still count as caught up. Members are asked

@@ -86,8 +86,13 @@ func (all diskTrackers) add(read map[string]etcd.Metrics, now time.Time, exclude
 			delete(all, name)
 		}
 	}
+	all.rememberSlow(excluded, read, now)
+}
+
+// rememberSlow tracks the excluded members without a reading. A reading that has failed is no sign of a recovery.
+func (all diskTrackers) rememberSlow(excluded []string, read map[string]etcd.Metrics, now time.Time) {
 	for _, name := range excluded {
-		if _, answered := read[name]; !answered && all[name] == nil { // A reading that has failed is no sign of a recovery.
+		if _, answered := read[name]; !answered && all[name] == nil {
 			all[name] = newDiskTracker(name, true, now)
 		}
 	}
