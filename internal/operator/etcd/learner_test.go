@@ -33,6 +33,11 @@ func TestLearner_WithAnotherSigningKeyHasAStatus(t *testing.T) {
 			if direct := pool.Statuses(t.Context(), c.endpoints())[1]; !direct.TokenRejected || !direct.Rejects {
 				t.Fatalf("the learner does not reject the token: %+v", direct)
 			}
+			migrating := c.endpoints()
+			migrating[1].MustAcceptToken = true
+			if strict := pool.Observe(t.Context(), migrating).Statuses[1]; strict.Answered {
+				t.Errorf("in a migration, it has the status %+v", strict)
+			}
 			persist(t, pool, "promoting it", func() error { return pool.Promote(t.Context(), voter.address(), observed.ID) })
 			own := c.await(pool, "it is a voter", func(e state.Etcd) bool { return c.allServe(e) && !e.Statuses[1].Learner }).Statuses[1]
 

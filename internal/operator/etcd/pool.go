@@ -33,6 +33,9 @@ type Endpoint struct {
 	Credentials *Credentials
 	// Login is for those that do not know the operator for root by its certificate, if they ask who is there.
 	Login *Login
+	// MustAcceptToken reports that a learner has to accept the other members' tokens. That is how a migration finds out that it
+	// has the signing key of its source.
+	MustAcceptToken bool
 	// Serves is whether the member has just said that it does: a watch on it that begins at once is no news.
 	Serves bool
 }

@@ -57,7 +57,7 @@ func (p *Pool) Observe(ctx context.Context, endpoints []Endpoint) state.Etcd {
 // readLearners reads the status of the learners that reject the operator's token from their metrics.
 func (p *Pool) readLearners(ctx context.Context, endpoints []Endpoint, observed *state.Etcd, voter state.MemberStatus) {
 	for i, s := range observed.Statuses {
-		if !s.TokenRejected {
+		if !s.TokenRejected || endpoints[i].MustAcceptToken {
 			continue
 		}
 		if metrics, err := p.Metrics(ctx, endpoints[i]); err == nil {

@@ -3,6 +3,8 @@ package state
 import (
 	"slices"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // LearnerMetrics are the parts of a member's status that its metrics have too. They need no token.
@@ -56,7 +58,7 @@ func (v *View) LearnerHangs(m *MemberView) bool {
 
 // JoinNeedsUser reports whether a learner hangs, and a slow copy of a large database does not explain that.
 func (v *View) JoinNeedsUser(m *MemberView) bool {
-	return v.LearnerHangs(m) && (m.Status.Responds() || !v.Etcd.IsLarge())
+	return v.LearnerHangs(m) && (m.Status.Responds() || v.LoadTime(m.Pod) <= task.MostHashed/loadRate*time.Second)
 }
 
 // Responds reports whether the member has returned its status or an error.

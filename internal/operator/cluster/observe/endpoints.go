@@ -32,6 +32,7 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 			Address: etcd.Address(string(c.UID), "http://"+net.JoinHostPort(pod.Status.PodIP, strconv.Itoa(naming.ClientPort))),
 			Host:    resources.AllowedHost(settingsOf(held.Objects, pod.Spec)),
 		}
+		endpoint.MustAcceptToken = c.Lifecycle().Migrating()
 		if resources.TalksTLS(pod.Spec) && credentials != nil {
 			endpoint.Address = "https" + strings.TrimPrefix(endpoint.Address, "http")
 			endpoint.Credentials = credentials.ForMember(c.Names().Host(endpoint.Member))
