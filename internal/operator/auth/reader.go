@@ -180,7 +180,9 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 		a.Problem = problem
 		return nil
 	case a.Wanted && AuthSecretDue(c, secret):
-		a.SecretsDue = append(a.SecretsDue, name)
+		if a.SecretsDue = append(a.SecretsDue, name); Password(secret) != "" {
+			a.OwnersDue = append(a.OwnersDue, name)
+		}
 	}
 	if a.addPassword(user, secret, KeyPassword) && user == state.RootUser && isGenerated(secret, KeyPassword) {
 		a.GeneratedRoot = name

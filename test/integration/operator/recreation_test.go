@@ -3,10 +3,12 @@
 package operator
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -79,4 +81,38 @@ func TestHibernation_SecretsFollowTheRetention(t *testing.T) {
 	s.delete(s.cluster())
 	s.running(1, secured, retain, func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Mode = v1alpha1.AuthEnabled })
 	s.secures("the retained passwords fit the data")
+}
+
+func TestLostSecrets_ASavedCopyCanBePutBack(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	o := s.operate()
+	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Security.TLS.Peer.Mode, spec.Security.Auth.Mode = v1alpha1.PeerTLSRequired, v1alpha1.AuthEnabled
+	})
+	s.secures("authentication is enabled")
+	s.sealed()
+	o.stop()
+	var saved corev1.SecretList
+	s.list(&saved)
+	for i := range saved.Items {
+		s.delete(&saved.Items[i])
+	}
+	s.operate()
+	s.says("Degraded", "CertificatesLost")
+	s.change(retain)
+	s.eventually("the PVC is retained", patience, func() error {
+		if owners := s.claimOf("demo-0").OwnerReferences; len(owners) > 0 {
+			return fmt.Errorf("it has the owners %v", owners)
+		}
+		return nil
+	})
+	// The CA comes last, so that the gate stays shut until the passwords are back. It can issue the members' certificate.
+	slices.SortStableFunc(saved.Items, func(a, b corev1.Secret) int { return cmp.Compare(len(a.Data["ca.crt"]), len(b.Data["ca.crt"])) })
+	for _, secret := range saved.Items {
+		if secret.ResourceVersion, secret.UID = "", ""; secret.Name != "demo-peer-tls" {
+			s.create(&secret)
+		}
+	}
+	s.secures("the cluster has its passwords")
 }

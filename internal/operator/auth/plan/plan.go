@@ -50,7 +50,9 @@ func Decide(v *state.View) *Plan {
 	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
 	case len(v.Auth.SecretsDue) > 0:
-		a.Actions = SecretActions(v.Auth)
+		for _, name := range v.Auth.SecretsDue {
+			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
+		}
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
 	case v.AwaitsPasswords():
 		a.setCondition(reporting.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)

@@ -19,10 +19,13 @@ func TokenKeyActions(t state.Tokens) []state.Action {
 	return []state.Action{WriteAuthSecret{Name: t.SecretDue}}
 }
 
-// SecretActions writes the Secrets with the signing key and with generated passwords, where that is due.
-func SecretActions(auth state.Auth) []state.Action {
-	actions := TokenKeyActions(auth.Tokens)
-	for _, name := range auth.SecretsDue {
+// RetentionActions gives the existing Secrets the owner that spec.storage.retention requires. It creates none, because the
+// user may be about to put a saved copy back.
+func RetentionActions(auth state.Auth) (actions []state.Action) {
+	if !auth.Tokens.Lost {
+		actions = TokenKeyActions(auth.Tokens)
+	}
+	for _, name := range auth.OwnersDue {
 		actions = append(actions, WriteAuthSecret{Name: name})
 	}
 	return actions

@@ -17,5 +17,5 @@ func applyRetention(v *state.View) []state.Action {
 		apply, _ := action.(ApplyObject)
 		return apply.Kind != "Secret"
 	})
-	return slices.Concat(actions, secrets, authplan.SecretActions(v.Auth))
+	return slices.Concat(actions, secrets, authplan.RetentionActions(v.Auth))
 }
