@@ -147,7 +147,7 @@ func degraded(v *state.View, p plan.Plan) reporting.Condition {
 	}
 	add(unreadyPods(v))
 	add(deferredQuota(v, p))
-	add(failingDataCheck(v))
+	add(failingDataCheck(v, p))
 	if len(why) > 0 {
 		c.Message = strings.Join(why, "; ") + suspendedHealing(v, p) + cpuLimitHintFor(v, c.Reason)
 		return c

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -34,9 +35,10 @@ func reportData(v *state.View) v1alpha1.DataCheckStatus {
 }
 
 // failingDataCheck reports a regular comparison that keeps failing. A single one can fail because a member restarts.
-func failingDataCheck(v *state.View) reporting.Problem {
+// A cluster that is stopped or starting is not compared.
+func failingDataCheck(v *state.View, p plan.Plan) reporting.Problem {
 	check := reportData(v)
-	if check.Failures < 2 {
+	if check.Failures < 2 || p.FixedPhase != "" || v.Waking() {
 		return reporting.Problem{}
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonDataCheckFailing, Message: fmt.Sprintf(
