@@ -3,6 +3,7 @@ package keyscan
 import (
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -28,18 +29,40 @@ const (
 // WithSmallPages returns a KV that may get fewer keys than a request's limit. It requests only as many as the member
 // can load if each has the largest possible value, and fewer if the response is too large for the reader.
 func WithSmallPages(client *clientv3.Client, memory task.Memory) clientv3.KV {
-	return clientv3.NewKVFromKVClient(smallPages{clientv3.RetryKVClient(client), memory}, client)
+	return clientv3.NewKVFromKVClient(&smallPages{
+		KVClient: clientv3.RetryKVClient(client), member: etcdserverpb.NewMaintenanceClient(client.ActiveConnection()), memory: memory,
+	}, client)
 }
 
 type smallPages struct {
 	etcdserverpb.KVClient
+	member etcdserverpb.MaintenanceClient
 	memory task.Memory
+
+	mutex sync.Mutex
+	// small reports whether the whole database fitted into one page at measuredAt.
+	small      bool
+	measuredAt time.Time
 }
 
-func (s smallPages) Range(
+// isSmall reports whether the database is known to be so small that no page can exceed the member's budget.
+func (s *smallPages) isSmall(ctx context.Context) bool {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	if time.Since(s.measuredAt) > time.Second {
+		member, err := s.member.Status(ctx, &etcdserverpb.StatusRequest{})
+		s.small, s.measuredAt = err == nil && member.GetDbSizeInUse() <= s.memory.PageBytes(), time.Now()
+	}
+	return s.small
+}
+
+func (s *smallPages) Range(
 	ctx context.Context, r *etcdserverpb.RangeRequest, options ...grpc.CallOption,
 ) (*etcdserverpb.RangeResponse, error) {
-	for r.Limit = min(r.Limit, s.memory.PageKeys()); r.Limit > 1; r.Limit = max(1, r.Limit/8) {
+	if r.Limit > s.memory.PageKeys() && !s.isSmall(ctx) {
+		r.Limit = s.memory.PageKeys()
+	}
+	for ; r.Limit > 1; r.Limit = max(1, r.Limit/8) {
 		page, err := s.KVClient.Range(ctx, r, append(options, grpc.MaxCallRecvMsgSize(largestPage))...)
 		if status.Code(err) != codes.ResourceExhausted {
 			return page, err

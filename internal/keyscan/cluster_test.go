@@ -22,6 +22,9 @@ import (
 // keySpace answers as etcd does, and counts the keys that it goes through.
 type keySpace struct {
 	etcdserverpb.KVClient
+	etcdserverpb.MaintenanceClient
+	// inUse is the size of the database, if the member reports it.
+	inUse             int64
 	keys              []string
 	visited, requests int
 	// largeValue is the value of the keys that have "large" in their name, and loaded the size of the largest page.
@@ -53,8 +56,15 @@ func (k *keySpace) Range(
 	return page, nil
 }
 
+func (k *keySpace) Status(context.Context, *etcdserverpb.StatusRequest, ...grpc.CallOption) (*etcdserverpb.StatusResponse, error) {
+	if k.inUse == 0 {
+		return nil, status.Error(codes.PermissionDenied, "permission denied")
+	}
+	return &etcdserverpb.StatusResponse{DbSizeInUse: k.inUse}, nil
+}
+
 func (k *keySpace) kv(memory task.Memory) clientv3.KV {
-	return clientv3.NewKVFromKVClient(smallPages{k, memory}, nil)
+	return clientv3.NewKVFromKVClient(&smallPages{KVClient: k, member: k, memory: memory}, nil)
 }
 
 // All keys are read once, however they are distributed, and etcd goes through each of them a few times only.
@@ -134,6 +144,19 @@ func TestPages_FitTheMembersBudget(t *testing.T) {
 				t.Errorf("found %d keys, with a page of %d MiB: %v", found, k.loaded>>20, err)
 			}
 		})
+	}
+}
+
+func TestPages_AreNotLimitedIfTheDatabaseFits(t *testing.T) {
+	for inUse, pageKeys := range map[int64]int{32 << 20: pageKeys, 33 << 20: 21} {
+		k := &keySpace{inUse: inUse}
+		for n := range 30_000 {
+			k.keys = append(k.keys, fmt.Sprintf("/data/%07d", n))
+		}
+		_, err := DigestCluster(t.Context(), k.kv(task.Memory{Limit: 256 << 20}), 7)
+		if full := len(k.keys) / pageKeys; err != nil || k.requests < full || k.requests > 2*full {
+			t.Errorf("%d requests with %d MiB in use, want about %d: %v", k.requests, inUse>>20, full, err)
+		}
 	}
 }
 

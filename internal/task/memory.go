@@ -27,8 +27,11 @@ func (m Memory) Budget(assumed int64) int64 {
 	return max(cmp.Or(m.Limit, assumed)/memoryShare, minBudget)
 }
 
-// PageKeys returns how many keys fit into the budget if each is as large as a request. A lower max-request-bytes than
+// PageBytes returns the budget for a page of keys.
+func (m Memory) PageBytes() int64 { return m.Budget(max(m.Quota, unlimitedMemory)) }
+
+// PageKeys returns how many keys fit into that budget if each is as large as a request. A lower max-request-bytes than
 // the default does not count, because the data may be older than that setting.
 func (m Memory) PageKeys() int64 {
-	return max(m.Budget(max(m.Quota, unlimitedMemory))/max(m.Request, defaultRequest), 1)
+	return max(m.PageBytes()/max(m.Request, defaultRequest), 1)
 }

@@ -24,6 +24,7 @@ func WantsMirror(c resources.Cluster) bool {
 
 // MirrorDeployment is the Deployment that repeats what the source does.
 func MirrorDeployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, error) {
+	c.Memory = jobs.RoundMemory(c.Memory)
 	return jobs.Deployment(c, mirrorAgent(c, agents, task.Mirror, MirrorName(c.Name)), MirrorApp)
 }
 
@@ -34,7 +35,7 @@ func CutOverAgent(c resources.Cluster, agents jobs.Agents) jobs.Agent {
 
 func mirrorAgent(c resources.Cluster, agents jobs.Agents, kind task.Kind, name string) jobs.Agent {
 	agent := jobs.ClusterAgent(c, agents, name)
-	agent.Task.Kind, agent.Task.Memory = kind, jobs.RoundMemory(c.Memory)
+	agent.Task.Kind, agent.Task.Memory = kind, c.Memory
 	if len(agent.Task.Members) == 0 {
 		// It is there before they serve: leases would expire that nobody renews.
 		for _, name := range c.Names().FirstMembers() {
