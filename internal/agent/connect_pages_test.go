@@ -13,7 +13,7 @@ func TestConnect_LimitsPagesToTheMembersMemory(t *testing.T) {
 	t.Parallel()
 	m := etcdtest.Cluster(t, "3.6", 1)[0]
 	etcdtest.AddKeys(t, m.Client, "/keys/", 100)
-	etcdtest.AddValues(t, m.Client, "/values/", 60, 500_000) // The database exceeds the budget.
+	etcdtest.AddValues(t, m.Client, "/values/", 60, 500_000)         // The database exceeds the budget.
 	if _, err := m.Defragment(t.Context(), m.Endpoint); err != nil { // It commits, which updates the size that etcd reports.
 		t.Fatal(err)
 	}
