@@ -1,6 +1,7 @@
 package keyscan
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -85,8 +86,10 @@ type Scan struct {
 	From, End string
 	// Revision is 0 to read each page at the current revision.
 	Revision int64
-	// Background reads small pages from a member that has the revision. That needs no leader, and blocks no client.
-	Background bool
+	// Serializable reads from a member that has the revision, without asking the leader.
+	Serializable bool
+	// MaxPageKeys, if set, lowers the ceiling for a page.
+	MaxPageKeys int
 	// Duration, if set, ends the scan with the first page after that time.
 	Duration time.Duration
 }
@@ -94,10 +97,10 @@ type Scan struct {
 // Visit visits the keys in their order, and returns the end of the range that it has covered. kv should be the result
 // of [WithSmallPages].
 func (s Scan) Visit(ctx context.Context, kv clientv3.KV, visit func(*mvccpb.KeyValue)) (end string, err error) {
-	ceiling, began := pageKeys, time.Now()
+	ceiling, began := cmp.Or(s.MaxPageKeys, pageKeys), time.Now()
 	options := []clientv3.OpOption{clientv3.WithRev(s.Revision)}
-	if s.Background {
-		ceiling, options = FewPageKeys, append(options, clientv3.WithSerializable())
+	if s.Serializable {
+		options = append(options, clientv3.WithSerializable())
 	}
 	for pages, limit := NewPages(s.From, s.End), sizing.FirstPageKeys; ; {
 		page, err := kv.Get(ctx, pages.From, append(options, clientv3.WithRange(pages.End()), clientv3.WithLimit(int64(limit)))...)

@@ -37,7 +37,7 @@ func (p *Pool) digests(
 	for i := range digests {
 		digests[i] = keyscan.NewDigest()
 	}
-	part := keyscan.Scan{From: keyscan.FirstKey, Background: true}
+	part := keyscan.Scan{From: keyscan.FirstKey, Serializable: true, MaxPageKeys: keyscan.FewPageKeys}
 	for ; part.End != keyscan.BeyondAll; part.From = part.End {
 		var err error
 		if part.Revision, err = p.commonRevision(ctx, endpoints); err != nil {

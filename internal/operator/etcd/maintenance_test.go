@@ -72,3 +72,15 @@ func TestCompactAndMeasure(t *testing.T) {
 		})
 	}
 }
+
+// A round trip to the leader for each page would make the scan of a member with little memory time out.
+func TestLargestPrefixes_NeedsNoLeader(t *testing.T) {
+	t.Parallel()
+	members := etcdtest.Cluster(t, "3.6", 2)
+	etcdtest.AddKeys(t, members[0].Client, "/keys/", 100)
+	members[1].Kill()
+	largest, err := newPool(t).LargestPrefixes(t.Context(), members[0].Endpoint, task.Memory{})
+	if err != nil || len(largest) != 1 || largest[0].Keys != 100 {
+		t.Errorf("got %v, want 100 keys under /keys/: %v", largest, err)
+	}
+}

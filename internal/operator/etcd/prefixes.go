@@ -37,7 +37,7 @@ var directories = regexp.MustCompile(`^(/?(?:k8s|[a-z._-]){1,20}[/:|])(?:(?:k8s|
 func (p *Pool) LargestPrefixes(ctx context.Context, address string, memory task.Memory) ([]v1alpha1.KeyPrefix, error) {
 	found := prefixSizes{}
 	err := p.call(ctx, address, "finding the largest key prefixes", measureFor, func(ctx context.Context, c *clientv3.Client) error {
-		all := keyscan.Scan{From: keyscan.FirstKey, End: keyscan.BeyondAll}
+		all := keyscan.Scan{From: keyscan.FirstKey, End: keyscan.BeyondAll, Serializable: true}
 		_, err := all.Visit(ctx, keyscan.WithSmallPages(c, memory), func(kv *mvccpb.KeyValue) {
 			found.add(cmp.Or(string(directories.Find(kv.Key)), otherKeys), 1, int64(len(kv.Key)+len(kv.Value)))
 		})
