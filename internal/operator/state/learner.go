@@ -61,5 +61,10 @@ func (v *View) JoinNeedsUser(m *MemberView) bool {
 	return v.LearnerHangs(m) && (m.Status.Responds() || v.LoadTime(m.Pod) <= task.MostHashed/loadRate*time.Second)
 }
 
+// RejectsSourceTokens reports whether a new member of a migration has other token settings than the source.
+func (v *View) RejectsSourceTokens(m *MemberView) bool {
+	return m.Status.TokenRejected && v.Migrating()
+}
+
 // Responds reports whether the member has returned its status or an error.
 func (s MemberStatus) Responds() bool { return s.Answered || s.Rejects }

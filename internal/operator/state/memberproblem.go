@@ -89,9 +89,10 @@ func (v *View) unresponsiveProblem(m *MemberView) reporting.Problem {
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s does not respond while it defragments its database", m.Name)}
 	case m.Status.Refused:
 		return reporting.Problem{Reason: v1alpha1.ReasonLoginRefused, Message: LoginRefusedMessage(m)}
-	case m.Status.TokenRejected && v.Migrating():
+	case v.RejectsSourceTokens(m):
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s rejects the source's tokens: %s. "+
-			"Put the source's key into the Secret in spec.security.auth.tokens.signingKey, and raise tokens.keyVersion", m.Name, m.Status.Error)}
+			"If the source issues simple tokens, set spec.security.auth.tokens.type to Simple. "+
+			"If it issues JWTs, set tokens.signingKey to a Secret with its key, and raise tokens.keyVersion", m.Name, m.Status.Error)}
 	case m.Status.Rejects && m.Listed != nil && m.Listed.Learner:
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s responds with an error: %s", m.Name, m.Status.Error)}
 	case m.Status.Error != "":

@@ -125,7 +125,7 @@ func tellReplacement(v *state.View, m *state.MemberView) {
 	if mayHaveDamagedData(v, m) {
 		m.Problem.Message += ". If its data is damaged, run: " + v.Commands().Replace(m.Name)
 	}
-	if v.LearnerHangs(m) {
+	if v.LearnerHangs(m) && !v.RejectsSourceTokens(m) { // A replacement would get the same settings.
 		m.Problem.Message += ". It should have joined by now. To start over with a new member, run: " + v.Commands().Replace(m.Name)
 	}
 	failing, without := v.FailingFor(m), !m.Status.Answered || hasOtherData(m)
