@@ -27,8 +27,8 @@ func TestConnect_LimitsPagesToTheMembersMemory(t *testing.T) {
 		if _ = client.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if len(page.Kvs) != 16 || !page.More {
-			t.Errorf("%s: got %d keys, want 16", access.name, len(page.Kvs))
+		if len(page.Kvs) != 13 || !page.More {
+			t.Errorf("%s: got %d keys, want 13", access.name, len(page.Kvs))
 		}
 	}
 }

@@ -123,12 +123,12 @@ func TestPages_FitTheMembersBudget(t *testing.T) {
 		memory      task.Memory
 		value, most int
 	}{
-		"a limit":                      {task.Memory{Limit: 200 << 20}, 1_500_000, 25 << 20},
-		"a limit and large requests":   {task.Memory{Limit: 400 << 20, Request: 10 << 20}, 10_000_000, 50 << 20},
+		"a limit":                      {task.Memory{Limit: 200 << 20}, 1_500_000, 20 << 20},
+		"a limit and large requests":   {task.Memory{Limit: 400 << 20, Request: 10 << 20}, 10_000_000, 40 << 20},
 		"a request beyond the budget":  {task.Memory{Limit: 128 << 20, Request: 20 << 20}, 20_000_000, 20 << 20},
-		"a request size that was cut":  {task.Memory{Limit: 200 << 20, Request: 1 << 10}, 1_500_000, 25 << 20},
+		"a request size that was cut":  {task.Memory{Limit: 200 << 20, Request: 1 << 10}, 1_500_000, 20 << 20},
 		"no limit":                     {task.Memory{}, 1_500_000, 96 << 20},
-		"no limit, and large requests": {task.Memory{Quota: 2 << 30, Request: 10 << 20}, 10_000_000, 256 << 20},
+		"no limit, and large requests": {task.Memory{Quota: 2 << 30, Request: 10 << 20}, 10_000_000, 205 << 20},
 	} {
 		t.Run(name, func(t *testing.T) {
 			k := &keySpace{largeValue: make([]byte, test.value)}
@@ -148,7 +148,7 @@ func TestPages_FitTheMembersBudget(t *testing.T) {
 }
 
 func TestPages_AreNotLimitedIfTheDatabaseFits(t *testing.T) {
-	for inUse, pageKeys := range map[int64]int{32 << 20: pageKeys, 33 << 20: 21} {
+	for inUse, pageKeys := range map[int64]int{25 << 20: pageKeys, 26 << 20: 17} {
 		k := &keySpace{inUse: inUse}
 		for n := range 30_000 {
 			k.keys = append(k.keys, fmt.Sprintf("/data/%07d", n))

@@ -6,10 +6,12 @@ const (
 	// A reader may make a member load 1/memoryShare of its memory, and at least minBudget bytes. The member's heap grows
 	// by up to four times as much.
 	memoryShare, minBudget = 8, 16 << 20
+	// pageShare is that share for a scan, in which the garbage of one page adds to the next.
+	pageShare = 10
 	// defaultRequest is etcd's default for max-request-bytes.
 	defaultRequest = 1536 << 10
 	// unlimitedMemory is the least that a scan assumes of a member without a limit. It allows 64 keys by default.
-	unlimitedMemory = 768 << 20
+	unlimitedMemory = 960 << 20
 )
 
 // Memory determines how much a reader may make a member load. The sizes are in bytes.
@@ -28,7 +30,9 @@ func (m Memory) Budget(assumed int64) int64 {
 }
 
 // PageBytes returns the budget for a page of keys.
-func (m Memory) PageBytes() int64 { return m.Budget(max(m.Quota, unlimitedMemory)) }
+func (m Memory) PageBytes() int64 {
+	return max(cmp.Or(m.Limit, max(m.Quota, unlimitedMemory))/pageShare, minBudget)
+}
 
 // PageKeys returns how many keys fit into that budget if each is as large as a request. A lower max-request-bytes than
 // the default does not count, because the data may be older than that setting.
