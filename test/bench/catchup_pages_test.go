@@ -5,6 +5,8 @@ package bench
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,7 +25,7 @@ func (b *catchUpBench) measurePages() {
 	first := b.createWithLargeValues(quota)
 	idle := b.sampleMembers(100 * time.Millisecond)
 	time.Sleep(3 * time.Second)
-	before := highest(idle().heap, "")
+	before := slices.Min(slices.Collect(maps.Values(idle().heap))) // Another member may still hold garbage from its start.
 	b.figure("idle-heap", before, "MiB")
 
 	reader := func(name string, read func()) {
@@ -85,8 +87,14 @@ func (b *catchUpBench) createWithLargeValues(quota int64) (first int64) {
 	return first
 }
 
-// compareMembers turns the data check on, and waits for its first result.
+// compareMembers makes the regular data check due, and waits for its result.
 func (b *catchUpBench) compareMembers() {
+	setStatus := func(dataCheck string) {
+		b.Shell(fmt.Sprintf(`kubectl patch etcdcluster %s --namespace %s --subresource status --type merge `+
+			`--patch '{"status": {"dataCheck": %s}}'`, b.name, b.Namespace, dataCheck))
+	}
+	setStatus(`{"comparedAt": "2020-01-01T00:00:00Z"}`)
+	defer setStatus("null") // A restore removes the field, which fails while kubectl is one of its managers.
 	b.Change(b.name, func(spec *v1alpha1.EtcdClusterSpec) { spec.Healing.DataCheckInterval.Duration = 24 * time.Hour })
 	b.Eventually("the members are compared", 2*time.Minute, func(ctx context.Context) error {
 		cluster, err := b.GetCluster(ctx, b.name)
