@@ -59,10 +59,14 @@ var halfways = []halfway{
 		return nil
 	}},
 	{"a rollout has begun", 3, false, func(s *scene) { s.change(settings("55")) }, func(s *scene) error {
+		running := 0 // The pod of a replaced member in memory can disappear between two polls.
 		for _, pod := range s.pods() {
-			if pod.DeletionTimestamp != nil {
-				return nil
+			if pod.DeletionTimestamp == nil && slices.Contains([]string{"demo-0-0", "demo-1-0", "demo-2-0"}, pod.Name) {
+				running++
 			}
+		}
+		if running < 3 {
+			return nil
 		}
 		return fmt.Errorf("no pod stops")
 	}},
