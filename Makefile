@@ -128,6 +128,10 @@ bench-compare: ## Compare with other operators, whose images and manifests are i
 bench-recovery: ## Measure downtime and lost writes when members are lost, with each quorum loss policy.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchRecovery -v -count 1 -timeout 60m
 
+.PHONY: bench-restore
+bench-restore: ## Time the phases and the outage of a restore and its rollback, or OPERATION=empty or large, against BASELINE=95b82d93 and a restore by hand. Needs zstd.
+	@OBJECT_STORE=1 hack/with-cluster.sh hack/bench-restore.sh "$(OPERATION)"
+
 .PHONY: bench-migration
 bench-migration: ## Migrate a running StatefulSet by joining, and measure what its clients notice and the time for 1 GB.
 	@hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchMigration -v -count 1 -timeout 60m

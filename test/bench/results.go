@@ -28,9 +28,36 @@ func Against(name string, value, floor float64, unit string) Figure {
 
 // WriteResults writes figures to build/results/NAME.json of the checkout.
 func WriteResults(name string, figures []Figure) error {
-	folder, err := os.Getwd()
+	path, err := resultFile(name)
 	if err != nil {
 		return err
+	}
+	data, err := json.MarshalIndent(figures, "", "  ")
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, append(data, '\n'), 0o600)
+}
+
+// ReadResults reads the figures that [WriteResults] has written.
+func ReadResults(name string) (figures []Figure, err error) {
+	path, err := resultFile(name)
+	if err != nil {
+		return nil, err
+	}
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(data, &figures)
+	return figures, err
+}
+
+// resultFile returns the path of a result file, and creates its directory.
+func resultFile(name string) (string, error) {
+	folder, err := os.Getwd()
+	if err != nil {
+		return "", err
 	}
 	for {
 		if _, err := os.Stat(filepath.Join(folder, "go.mod")); err == nil {
@@ -40,17 +67,10 @@ func WriteResults(name string, figures []Figure) error {
 			folder = parent
 			continue
 		}
-		return fmt.Errorf("no go.mod above the working directory: run this in the checkout")
+		return "", fmt.Errorf("no go.mod above the working directory: run this in the checkout")
 	}
 	folder = filepath.Join(folder, "build", "results")
-	if err := os.MkdirAll(folder, 0o750); err != nil {
-		return err
-	}
-	data, err := json.MarshalIndent(figures, "", "  ")
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(filepath.Join(folder, name+".json"), append(data, '\n'), 0o600)
+	return filepath.Join(folder, name+".json"), os.MkdirAll(folder, 0o750)
 }
 
 // median of durations, in seconds.
