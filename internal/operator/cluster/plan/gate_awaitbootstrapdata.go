@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"strings"
-
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -32,8 +30,7 @@ func awaitBootstrapData(v *state.View) (Plan, bool) {
 		if _, needsUser := incident.TroubleOf(check.Reason); needsUser {
 			p.Blocked = check
 			if len(v.EarlierVolumes) > 0 { // They can have newer data than the store.
-				found, commands, _ := strings.Cut(check.Message, "\n")
-				p.Blocked.Message = found + "\n" + describeEarlierVolumes(v) + "\n" + commands
+				p.Blocked.Message = describeEarlierVolumes(v) + "\n" + check.Message
 			}
 		}
 		if v.Cluster.ExpectsEmptyStore {
