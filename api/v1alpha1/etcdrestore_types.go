@@ -362,10 +362,6 @@ type EtcdRestoreStatus struct {
 	// +optional
 	EarlierAuthRevision int64 `json:"earlierAuthRevision,omitempty"`
 
-	// DropsRemovedUsers reports that users and roles removed from the cluster's spec since the backup are not restored.
-	// +optional
-	DropsRemovedUsers bool `json:"dropsRemovedUsers,omitempty"`
-
 	// AuthDisabled reports that the backup required authentication, and the restore turned it off because the cluster's spec.security.auth.mode is Disabled.
 	// +optional
 	AuthDisabled bool `json:"authDisabled,omitempty"`

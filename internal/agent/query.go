@@ -31,7 +31,7 @@ func (a Agent) Query(ctx context.Context, t task.Task, input io.Reader) error {
 	var unsent error
 	buffered := bufio.NewWriterSize(a.Output, 64<<10)
 	send := func(reply task.Reply) {
-		if unsent = cmp.Or(unsent, task.WriteReply(buffered, reply, query.Packed)); unsent != nil {
+		if unsent = cmp.Or(unsent, task.WriteReply(buffered, reply)); unsent != nil {
 			cancel()
 		}
 	}

@@ -1,6 +1,7 @@
 package agent_test
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
@@ -58,9 +59,9 @@ func (a *archiver) query(t *testing.T, query task.Query, change ...func(*task.Ta
 	if err := reader.Query(t.Context(), order, bytes.NewReader(question)); err != nil {
 		t.Fatal(err)
 	}
-	for replies := json.NewDecoder(&output); ; {
-		var reply task.Reply
-		if err := replies.Decode(&reply); err != nil {
+	for replies := bufio.NewReader(&output); ; {
+		reply, err := task.ReadReply(replies)
+		if err != nil {
 			t.Fatal(err)
 		}
 		if reply.Gap != nil {

@@ -159,7 +159,7 @@ func TestQuery_DoesNotHoldItsAnswerInMemory(t *testing.T) {
 		"diff":            {Kind: task.Diff, To: empty},
 		"history":         {Kind: task.History},
 	} {
-		query.Selector, query.Values, query.Packed = appKeys, true, true
+		query.Selector, query.Values = appKeys, true
 		question, err := json.Marshal(query)
 		reader, meter, before := a.Agent, &heapMeter{}, liveHeap()
 		if reader.Output = meter; err == nil {

@@ -92,8 +92,6 @@ type Query struct {
 	Values bool `json:"values,omitempty"`
 	// Details requests the second part of a history with values; see [Reply].
 	Details bool `json:"details,omitempty"`
-	// Packed requests the changes in binary form, which takes a fraction of the CPU time of JSON.
-	Packed bool `json:"packed,omitempty"`
 }
 
 // Reply is one line of the answer to a [Query]. One of its fields is set. Notes and gaps precede the changes.

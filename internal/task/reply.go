@@ -63,9 +63,9 @@ func unpackTime(nanoseconds int64) time.Time {
 	return time.Unix(0, nanoseconds).UTC()
 }
 
-// WriteReply writes a reply as a line of JSON, or a change in binary form if packed is set.
-func WriteReply(to *bufio.Writer, reply Reply, packed bool) error {
-	if !packed || reply.Change == nil {
+// WriteReply writes a reply as a line of JSON, or a change in binary form, which takes a fraction of the CPU time.
+func WriteReply(to *bufio.Writer, reply Reply) error {
+	if reply.Change == nil {
 		return json.NewEncoder(to).Encode(reply)
 	}
 	frame := reply.Change.Pack(append(to.AvailableBuffer(), packedMark, 0, 0, 0, 0))

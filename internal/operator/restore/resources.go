@@ -252,9 +252,7 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 		r.addStoreInputs(agent)
 	}
 	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", r.disablesAuth()
-	if r.Status.DropsRemovedUsers {
-		agent.Task.Restore.Declared = r.Cluster.DeclaredNames()
-	}
+	agent.Task.Restore.Declared = r.Cluster.DeclaredNames()
 	agent.EtcdImage = r.Cluster.Names().ImageOf(r.Version())
 	if named := agent.Spec.Repository; named != "" {
 		agent.EtcdImage = named + ":v" + r.Version()
@@ -264,10 +262,6 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 
 // disablesAuth reports whether authentication is turned off in the restored data.
 func (r Target) disablesAuth() bool {
-	if r.Status.Phase == v1alpha1.RestorePhaseFilling && r.Status.AuthRevision == 0 {
-		// An earlier release has begun to write the volumes by this rule, and all members must get the same data.
-		return !r.Cluster.WantsAuth()
-	}
 	return r.Cluster.Spec.Security.Auth.Mode == v1alpha1.AuthDisabled
 }
 

@@ -233,9 +233,6 @@ func TestAgent_DisablesAuthenticationOnlyOnRequest(t *testing.T) {
 		"survivor":          {change: survivor},
 		"drill with TLS":    {change: drill(v1alpha1.ClientTLSRequired)},
 		"drill without TLS": {change: drill(v1alpha1.ClientTLSDisabled), refuses: true},
-		"volumes partly written by an earlier release": {
-			change: func(r *restorectrl.Target) { r.Status.AuthRevision = 0 }, disable: true, refuses: true,
-		},
 	} {
 		r := resourcetest.Restored(resourcetest.PlainBackup())
 		r.Status.Phase, r.Status.AuthRevision, r.Cluster.Spec.Security.Auth.Mode = v1alpha1.RestorePhaseFilling, 7, c.mode

@@ -25,8 +25,6 @@ import (
 const (
 	// sourcePolicySuffix is for the policy that admits the new members to the source.
 	sourcePolicySuffix = "-migration"
-	// interimPolicySuffix is for a policy that a migration from an earlier release may have left. It is only deleted.
-	interimPolicySuffix = "-migration-members"
 	// permanentPolicySuffix is for a copy of rules that the cluster's own policy cannot express.
 	permanentPolicySuffix = "-ingress"
 )

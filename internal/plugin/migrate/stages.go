@@ -227,12 +227,12 @@ func (c *stageChange) sourcePods() (pods []string) {
 func (c *stageChange) cleanUp(ctx context.Context, sourceExists bool) {
 	name := c.cluster.Name
 	if isTracked(c.cluster) {
-		what := "spec.migration from Git, and the NetworkPolicies %s and %s"
+		what := "spec.migration from Git, and the NetworkPolicy %s"
 		if c.cluster.Spec.Migration == nil {
-			what = "the NetworkPolicies %s and %s from Git"
+			what = "the NetworkPolicy %s from Git"
 		}
-		fmt.Fprintf(c.out, "Note: when the source is gone, remove "+what+" if you have them. "+
-			"Until then, they also admit clients that you remove from spec.security.networkPolicy.\n", name+sourcePolicySuffix, name+interimPolicySuffix)
+		fmt.Fprintf(c.out, "Note: when the source is gone, remove "+what+" if you have it. "+
+			"Until then, it also admits clients that you remove from spec.security.networkPolicy.\n", name+sourcePolicySuffix)
 		return
 	}
 	if err := c.awaitOwnPolicy(ctx); err != nil {
@@ -240,7 +240,7 @@ func (c *stageChange) cleanUp(ctx context.Context, sourceExists bool) {
 		return
 	}
 	for objectName, object := range map[string]client.Object{
-		name + sourcePolicySuffix: &networkingv1.NetworkPolicy{}, name + interimPolicySuffix: &networkingv1.NetworkPolicy{}, name + "-source-tls": &corev1.Secret{},
+		name + sourcePolicySuffix: &networkingv1.NetworkPolicy{}, name + "-source-tls": &corev1.Secret{},
 	} {
 		exists, err := kube.Read(ctx, c.Client.Client, client.ObjectKey{Namespace: c.Namespace, Name: objectName}, object)
 		if exists && object.GetLabels()[labelCreatedFor] == name {

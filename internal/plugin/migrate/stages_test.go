@@ -13,13 +13,13 @@ import (
 )
 
 // The permanent policy of this cluster, db-migration-ingress, also has "-migration" in its name.
-func TestCleanUp_NamesTheTemporaryPoliciesUnderGitOps(t *testing.T) {
+func TestCleanUp_NamesTheTemporaryPolicyUnderGitOps(t *testing.T) {
 	var out strings.Builder
 	cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{
 		Name: "db-migration", Annotations: map[string]string{"argocd.argoproj.io/tracking-id": "shop"},
 	}}
 	(&stageChange{cluster: cluster, out: &out}).cleanUp(t.Context(), true)
-	if want := "NetworkPolicies db-migration-migration and db-migration-migration-members "; !strings.Contains(out.String(), want) {
+	if want := "NetworkPolicy db-migration-migration "; !strings.Contains(out.String(), want) {
 		t.Errorf("got %q, want it to contain %q", out.String(), want)
 	}
 }
@@ -30,17 +30,17 @@ func TestCleanUp_NamesSpecMigrationOnlyWhileItExists(t *testing.T) {
 		cluster := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Name: "db", Annotations: map[string]string{"argocd.argoproj.io/tracking-id": "shop"}}}
 		cluster.Spec.Migration = migration
 		(&stageChange{cluster: cluster, out: &out}).cleanUp(t.Context(), false)
-		if strings.Contains(out.String(), "spec.migration") != (migration != nil) || !strings.Contains(out.String(), "db-migration-members") {
+		if strings.Contains(out.String(), "spec.migration") != (migration != nil) || !strings.Contains(out.String(), "NetworkPolicy db-migration ") {
 			t.Errorf("with spec.migration %v, got %q", migration, out.String())
 		}
 	}
 }
 
-func TestConfirmCompleted_DeletesTheInterimPolicyOnlyIfItIsReplaced(t *testing.T) {
+func TestConfirmCompleted_DeletesTheTemporaryPolicyOnlyIfItIsReplaced(t *testing.T) {
 	for mode, remaining := range map[v1alpha1.NetworkPolicyMode]int{v1alpha1.NetworkPolicyEnabled: 2, v1alpha1.NetworkPolicyDisabled: 3} {
 		cluster, builder := &v1alpha1.EtcdCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db"}}, fake.NewClientBuilder()
 		cluster.Spec.Security.NetworkPolicy.Mode = mode
-		for _, name := range []string{"db", "db-ingress", "db-migration-members"} {
+		for _, name := range []string{"db", "db-ingress", "db-migration"} {
 			builder.WithObjects(&networkingv1.NetworkPolicy{
 				ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, Labels: map[string]string{labelCreatedFor: "db"}},
 			})

@@ -40,7 +40,7 @@ func streamed(t *testing.T, result answer, query task.Query, format cli.Output, 
 	var wire, out, notes bytes.Buffer
 	buffered := bufio.NewWriter(&wire)
 	for _, reply := range append(replies, task.Reply{End: true}) {
-		if err := task.WriteReply(buffered, reply, true); err != nil {
+		if err := task.WriteReply(buffered, reply); err != nil {
 			t.Fatal(err)
 		}
 	}

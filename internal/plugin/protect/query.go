@@ -38,7 +38,6 @@ func runQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Q
 
 // streamQuery runs a query in a temporary pod, and visits the replies as they arrive.
 func streamQuery(ctx context.Context, k *cli.Client, agent jobs.Agent, query task.Query, visit func(task.Reply) error) error {
-	query.Packed = true
 	return execAgent(ctx, k, agent, "query", query, func(output io.Reader) error { return readReplies(output, visit) })
 }
 

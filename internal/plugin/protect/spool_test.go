@@ -40,9 +40,9 @@ func TestQuery_LetsTheAgentFinishWhileTheOutputIsPaused(t *testing.T) {
 		defer close(out.resume)
 		replies := bufio.NewWriter(wire)
 		for range keys {
-			_ = task.WriteReply(replies, task.Reply{Change: &task.Change{Value: make([]byte, 100_000)}}, true)
+			_ = task.WriteReply(replies, task.Reply{Change: &task.Change{Value: make([]byte, 100_000)}})
 		}
-		_ = task.WriteReply(replies, task.Reply{End: true}, true)
+		_ = task.WriteReply(replies, task.Reply{End: true})
 		_ = replies.Flush()
 	})
 	err := streamQuery(t.Context(), k, jobs.Agent{}, task.Query{}, func(task.Reply) error {

@@ -31,7 +31,7 @@ func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 // recordAuth records how agents adapt the restored data to authentication. The decision is stored before the first volume is written,
 // so that all members get the same data even if the operator is upgraded during the restore.
 func (o Observation) recordAuth(r *Report) {
-	r.DropsRemovedUsers, r.AuthRevision = true, o.unseenAuthRevision()
+	r.AuthRevision = o.unseenAuthRevision()
 	if o.Cluster.SimpleTokens {
 		r.RaftIndex = max(o.Recorded.RaftIndex, o.unseenIndex(r.RaisedTo))
 	}
