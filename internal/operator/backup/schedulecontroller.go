@@ -18,7 +18,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 // scheduleFieldManager writes the condition about scheduled backups.
@@ -86,19 +85,12 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	if err := r.Reader.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
 	}
-	for i := range all.Items {
-		if restore := &all.Items[i]; !restore.Status.Phase.Finished() {
-			used[catalog.BackupOf(restore)] = true
-		}
-	}
 	var clusters v1alpha1.EtcdClusterList
 	if err := r.Client.List(ctx, &clusters, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
 	}
-	for i := range clusters.Items {
-		if c := (resources.Cluster{EtcdCluster: &clusters.Items[i]}); c.Spec.Bootstrap != nil && (c.Status.ClusterID == "" || naming.IsDrill(c.EtcdCluster)) {
-			used[c.Lifecycle().BootstrapBackup()] = true
-		}
+	for _, use := range catalog.Uses(clusters.Items, all.Items, made) {
+		used[use.Backup.Name] = true
 	}
 	for i := range seen {
 		seen[i].Used = used[seen[i].Name]

@@ -10,14 +10,12 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -71,7 +69,7 @@ func (u *storeUsers) target(ctx context.Context, arg string) (target deletionTar
 			return target, err
 		}
 	}
-	if err := cmp.Or(checkBackupPath(target.path, u.k.Namespace), u.checkRestores(target.path), u.checkClusters(target.path)); err != nil {
+	if err := cmp.Or(checkBackupPath(target.path, u.k.Namespace), u.checkUses(target.path), u.checkClusters(target.path)); err != nil {
 		return target, err
 	}
 	for i := range u.backups.Items {
@@ -140,62 +138,34 @@ func checkBackupPath(location, namespace string) error {
 	return nil
 }
 
-// reads reports whether a restore from the named EtcdBackup may read a path. An archive can start from any of its bases.
-func (u *storeUsers) reads(backup string, fromArchive bool, location string) bool {
-	source := u.pathOf(u.backup(backup))
-	return source == location || fromArchive && isBaseIn(path.Dir(source), location)
-}
-
-func isBaseIn(directory, location string) bool {
-	return path.Dir(location) == directory && task.IsBase(path.Base(location))
-}
-
-func (u *storeUsers) checkRestores(location string) error {
-	for i := range u.restores.Items {
-		r := &u.restores.Items[i]
-		if r.Status.Phase.Finished() {
-			continue
-		}
-		isSafety := slices.ContainsFunc(u.backups.Items, func(b v1alpha1.EtcdBackup) bool {
-			ofRestore := b.Name == r.Status.SafetyBackup || b.Annotations[naming.AnnotationSafetyFor] == string(r.UID)
-			return ofRestore && u.pathOf(&b) == location
-		})
-		fromArchive := r.Spec.Latest || r.Spec.Revision != 0 || r.Spec.PointInTime != nil
-		switch {
-		case isSafety:
-			return fmt.Errorf("it is a safety backup of EtcdRestore %s, which is neither confirmed nor rolled back", r.Name)
-		case u.reads(catalog.BackupOf(r), fromArchive, location), u.readsOwnDirectory(r, location):
-			return fmt.Errorf("EtcdRestore %s uses it: wait until that has finished", r.Name)
+func (u *storeUsers) checkUses(location string) error {
+	for _, use := range catalog.Uses(u.clusters.Items, u.restores.Items, u.backups.Items) {
+		source := u.pathOf(use.Backup)
+		if source == location || use.ReadsArchive && path.Dir(source) == path.Dir(location) && task.IsBase(path.Base(location)) {
+			return errors.New(use.Reason)
 		}
 	}
 	return nil
 }
 
-// readsOwnDirectory covers a restore that names no backup. A restore of keys may then choose any backup of its cluster.
-func (u *storeUsers) readsOwnDirectory(r *v1alpha1.EtcdRestore, location string) bool {
-	owner, name := task.AtPath(location)
-	return catalog.BackupOf(r) == "" && (r.Spec.Keys != nil || task.IsBase(name)) &&
-		slices.ContainsFunc(u.clusters.Items, func(c v1alpha1.EtcdCluster) bool {
-			return c.Name == r.Spec.ClusterRef.Name && string(c.UID) == owner.UID
-		})
-}
-
+// checkClusters refuses what is read from a cluster's directory without an EtcdBackup.
 func (u *storeUsers) checkClusters(location string) error {
 	owner, name := task.AtPath(location)
-	for i := range u.clusters.Items {
-		c := &u.clusters.Items[i]
-		migrating := c.Spec.Migration != nil && !meta.IsStatusConditionTrue(c.Status.Conditions, v1alpha1.ConditionMigrated)
-		switch {
-		case task.IsBase(name) && string(c.UID) == owner.UID && u.hasArchiveOf(c):
-			return fmt.Errorf("it is a base of the live archive of EtcdCluster %s, which deletes it after "+
-				"spec.backup.continuous.keepFor", c.Name)
-		case naming.IsDrill(c) && u.bootstraps(c, location):
-			return fmt.Errorf("the drill %s uses it: wait until that has finished", c.Name)
-		case c.Status.ClusterID == "" && u.bootstraps(c, location):
-			return fmt.Errorf("EtcdCluster %s is being bootstrapped from it", c.Name)
-		case migrating && u.reads(c.Name+"-migration", false, location):
-			return fmt.Errorf("it is the backup of the source of EtcdCluster %s, whose migration has not finished", c.Name)
+	i := slices.IndexFunc(u.clusters.Items, func(c v1alpha1.EtcdCluster) bool { return string(c.UID) == owner.UID })
+	if i < 0 {
+		return nil
+	}
+	c := &u.clusters.Items[i]
+	for j := range u.restores.Items {
+		// A restore of keys that names no backup may choose any.
+		r := &u.restores.Items[j]
+		if r.Spec.ClusterRef.Name == c.Name && catalog.ReadsBackups(r) && catalog.BackupOf(r) == "" && (r.Spec.Keys != nil || task.IsBase(name)) {
+			return fmt.Errorf("EtcdRestore %s uses it: wait until that has finished", r.Name)
 		}
+	}
+	if task.IsBase(name) && u.hasArchiveOf(c) {
+		return fmt.Errorf("it is a base of the live archive of EtcdCluster %s, which deletes it after "+
+			"spec.backup.continuous.keepFor", c.Name)
 	}
 	return nil
 }
@@ -204,17 +174,6 @@ func (u *storeUsers) hasArchiveOf(c *v1alpha1.EtcdCluster) bool {
 	spec := c.Spec.Backup
 	return spec != nil && spec.Continuous != nil &&
 		(jobs.SamePlace(&spec.Store, u.store) || spec.Secondary != nil && jobs.SamePlace(&spec.Secondary.Store, u.store))
-}
-
-// bootstraps reports whether the initial data of a cluster comes from a path.
-func (u *storeUsers) bootstraps(c *v1alpha1.EtcdCluster, location string) bool {
-	life := catalog.Live(c).Lifecycle()
-	if source := life.Recovery().Source; source != nil { // Its EtcdBackup may not exist yet.
-		earlier := u.pathOf(life.EarlierBackup(*source))
-		return earlier == location || isBaseIn(path.Dir(earlier), location)
-	}
-	b := life.Bootstrap()
-	return b != nil && u.reads(life.BootstrapBackup(), b.Latest || b.Revision != 0 || b.PointInTime != nil, location)
 }
 
 // checkOtherNamespaces refuses a backup that an EtcdBackup of another namespace refers to.
