@@ -30,8 +30,7 @@ func (a Agent) target(t task.Task) snapshot.Target {
 	target := snapshot.Target{
 		Restore: t.Restore.ID, First: t.Restore.First, Data: a.path(task.Data, "data"), Member: t.Restore.Member, InitialCluster: map[string][]string{},
 		// The cluster is another one than before, and than any that another restore makes.
-		Token: t.Restore.ID, BumpRevision: t.Restore.BumpRevision, RaiseTo: t.Restore.RaiseTo, DisableAuth: t.Restore.DisableAuth, Etcdutl: a.program("etcdutl"),
-		RefuseAuth: t.Restore.RefuseAuth, AuthRevision: t.Restore.AuthRevision, EarlierAuthRevision: t.Restore.EarlierAuthRevision,
+		Token: t.Restore.ID, BumpRevision: t.Restore.BumpRevision, RaiseTo: t.Restore.RaiseTo, Auth: t.Restore.Auth, Etcdutl: a.program("etcdutl"),
 	}
 	for member, url := range t.Restore.InitialCluster {
 		target.InitialCluster[member] = []string{url}
@@ -53,7 +52,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 		if err := a.checkRoom(t, from.base, 0); err != nil {
 			return err
 		}
-		if err := from.checkBase(ctx, t.Restore.RefuseAuth); err != nil || from.since == nil {
+		if err := from.checkBase(ctx, t.Restore.Auth.Refuse); err != nil || from.since == nil {
 			return err
 		}
 		from.baseIsGood = true
@@ -97,9 +96,6 @@ func (a Agent) checkRoom(t task.Task, base snapshot.Manifest, added int64) error
 // fill gives a volume the data of a backup, up to a revision or a moment if that is asked for, and puts it in place.
 func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	target := a.target(t)
-	if t.Restore != nil {
-		target.Declared = t.Restore.Declared
-	}
 	earlier, frozen, baseName, authDisabled, dataTime := int64(0), false, "", false, time.Time{}
 	target.AuthDisabled = func() { authDisabled = true }
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
@@ -127,7 +123,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	if err := snapshot.Swap(ctx, target); err != nil {
 		return task.Result{}, err
 	}
-	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
+	if err := survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex); err != nil {
 		return task.Result{}, err
 	}
 	content, err := snapshot.DigestFile(filepath.Clean(target.Data))
@@ -155,7 +151,7 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) error {
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return err
 	}
-	err := cmp.Or(snapshot.RaiseAuthRevision(target), survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex))
+	err := cmp.Or(snapshot.RaiseAuthRevision(target), survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex))
 	if errors.Is(err, snapshot.ErrUnknownVersion) && target.RaiseTo == 0 {
 		log.Print("etcd-agent: rolled back without raising the raft index and the auth revision: ", err) // An error would keep the cluster stopped.
 		return nil

@@ -96,7 +96,7 @@ func TestRestore_RefusesOrKeepsAuthenticationUnlessDisabled(t *testing.T) {
 		t.Run(minor, func(t *testing.T) {
 			m := newProtectedMember(t, minor)
 			m.Stop(t)
-			refuse := task.Restore{ID: "r", RefuseAuth: true}
+			refuse := task.Restore{ID: "r", Auth: task.Auth{Refuse: true}}
 			if err := m.do(t, task.Check, "open", refuse); err != nil {
 				t.Errorf("checking unprotected data: %v", err)
 			}
@@ -116,7 +116,7 @@ func TestRestore_RefusesOrKeepsAuthenticationUnlessDisabled(t *testing.T) {
 				t.Errorf("a read without a login: %v", err)
 			}
 			m.Stop(t)
-			if err := m.do(t, task.Fill, "protected", task.Restore{ID: "r2", DisableAuth: true}); err != nil {
+			if err := m.do(t, task.Fill, "protected", task.Restore{ID: "r2", Auth: task.Auth{Disable: true}}); err != nil {
 				t.Fatal(err)
 			}
 			m.Start(t)
@@ -147,7 +147,7 @@ func TestRestore_RevokedJWTsStayRevoked(t *testing.T) {
 					}
 				}
 				m.Stop(t)
-				restore := task.Restore{ID: step.id, BumpRevision: 1000, AuthRevision: uint64(1_800_000_000_000_000 + i*10_000_000)}
+				restore := task.Restore{ID: step.id, BumpRevision: 1000, Auth: task.Auth{Revision: uint64(1_800_000_000_000_000 + i*10_000_000)}}
 				if err := errors.Join(m.do(t, step.kind, "protected", restore), m.do(t, step.kind, "protected", restore)); err != nil {
 					t.Fatal(err)
 				}
@@ -179,7 +179,7 @@ func TestRestore_KeepsJWTsOnlyIfUsersAreUnchanged(t *testing.T) {
 			t.Fatal(err)
 		}
 		m.Stop(t)
-		restore := task.Restore{ID: strconv.Itoa(i), AuthRevision: 1_800_000_000_000_000, EarlierAuthRevision: status.AuthRevision}
+		restore := task.Restore{ID: strconv.Itoa(i), Auth: task.Auth{Revision: 1_800_000_000_000_000, KeptRevision: status.AuthRevision}}
 		if err := m.do(t, task.Fill, "protected", restore); err != nil {
 			t.Fatal(err)
 		}

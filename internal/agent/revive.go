@@ -54,7 +54,7 @@ func (a Agent) revive(ctx context.Context, t task.Task) (task.Result, error) {
 	if err != nil {
 		return task.Result{}, classifyError(err)
 	}
-	if err := survivor.RaiseIndex(target.Data, target.WAL, t.Restore.RaftIndex); err != nil {
+	if err := survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex); err != nil {
 		return task.Result{}, err
 	}
 	content, err := snapshot.DigestFile(filepath.Clean(target.Data))

@@ -18,21 +18,11 @@ type Restore struct {
 	WAL bool `json:"wal,omitempty"`
 	// FreeSpace is an upper bound for the free bytes on the member's data volume, which Check cannot mount; 0 if it is unknown.
 	FreeSpace int64 `json:"freeSpace,omitempty"`
-	// DisableAuth is whether the cluster asks nobody who is there, whatever the one did that was backed up.
-	DisableAuth bool `json:"letEverybodyIn,omitempty"`
-	// RefuseAuth fails the task if the data requires authentication. DisableAuth takes precedence when a volume is written.
-	RefuseAuth bool `json:"refuseAuth,omitempty"`
-	// AuthRevision is the value that the revision of users and roles is raised to; 0 leaves it unchanged.
-	AuthRevision uint64 `json:"authRevision,omitempty"`
-	// EarlierAuthRevision is the revision of users and roles that restored data keeps if it has it; 0 for none.
-	EarlierAuthRevision uint64 `json:"earlierAuthRevision,omitempty"`
-	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.
-	Declared *Declared `json:"declared,omitempty"`
+	// Auth is what happens to authentication in the data.
+	Auth Auth `json:"auth,omitzero"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`
-	// RaftIndex is the value that the raft index is raised above; 0 leaves it unchanged.
-	RaftIndex uint64 `json:"raftIndex,omitempty"`
 	// Revision, Moment or Latest is what to recover to, by what was archived; with none of them it is the backup itself. With Latest, Check finds out what
 	// revision that is. If it has found none, nothing is archived since the cluster was given its data, and Fill gives it the same once more.
 	Revision int64     `json:"revision,omitempty"`
@@ -49,6 +39,21 @@ type Restore struct {
 	AcceptDamage bool `json:"acceptDamage,omitempty"`
 	// Expected is what the cluster is to have.
 	Expected *Content `json:"expected,omitempty"`
+}
+
+// Auth is what a restore or a rollback does to authentication in the data. The zero value changes nothing.
+type Auth struct {
+	// Disable turns authentication off. Refuse fails the task instead if the data requires it.
+	Disable bool `json:"disable,omitempty"`
+	Refuse  bool `json:"refuse,omitempty"`
+	// Revision is the value that the revision of users and roles is raised to, which invalidates all earlier JWTs.
+	Revision uint64 `json:"revision,omitempty"`
+	// KeptRevision is not raised, because no JWT was revoked since. Some clients never replace an outdated one.
+	KeptRevision uint64 `json:"keptRevision,omitempty"`
+	// RaftIndex is the value that the raft index is raised above, so that requests with an earlier simple token do not hang.
+	RaftIndex uint64 `json:"raftIndex,omitempty"`
+	// Declared, if set, keeps users and roles that were removed from the spec since the backup from being restored.
+	Declared *Declared `json:"declared,omitempty"`
 }
 
 // Declared lists the users and roles in the cluster's current spec.

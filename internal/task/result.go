@@ -21,7 +21,7 @@ type Result struct {
 	Retained bool `json:"retained,omitempty"`
 	// Compacted is whether it failed since what is to be compared was compacted meanwhile.
 	Compacted bool `json:"compacted,omitempty"`
-	// Protected reports that it failed because the data requires authentication, see [Restore.RefuseAuth].
+	// Protected reports that it failed because the data requires authentication, see [Auth.Refuse].
 	Protected bool `json:"protected,omitempty"`
 	// Missing is the store's error if a probe has found that the backup is gone.
 	Missing string `json:"missing,omitempty"`

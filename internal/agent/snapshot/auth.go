@@ -17,23 +17,23 @@ var (
 	authRevisionKey = []byte("authRevision")
 )
 
-// ErrProtected reports that data was not restored because it requires authentication, see [Target.RefuseAuth].
+// ErrProtected reports that data was not restored because it requires authentication.
 var ErrProtected = errors.New("the data requires authentication")
 
 // adaptAuth applies the authentication settings of a restore to a database.
 func (r restoration) adaptAuth(tx *bbolt.Tx) error {
-	if err := raiseAuthRevision(tx, r.authRevision, r.earlierAuthRevision); err != nil {
+	if err := raiseAuthRevision(tx, r.auth.Revision, r.auth.KeptRevision); err != nil {
 		return err
 	}
 	auth := tx.Bucket(authBucket)
 	switch {
 	case auth == nil || !bytes.Equal(auth.Get(authEnabledKey), []byte{1}):
-	case r.disableAuth:
+	case r.auth.Disable:
 		if r.authDisabled != nil {
 			r.authDisabled()
 		}
 		return auth.Put(authEnabledKey, []byte{0})
-	case r.refuseAuth:
+	case r.auth.Refuse:
 		return ErrProtected
 	}
 	return nil
@@ -63,11 +63,11 @@ func raiseAuthRevision(tx *bbolt.Tx, floor, kept uint64) error {
 	return auth.Put(authRevisionKey, binary.BigEndian.AppendUint64(nil, floor+old&lowBits))
 }
 
-// RaiseAuthRevision invalidates all JWTs in the database of a stopped member, if [Target.AuthRevision] is set. As with
+// RaiseAuthRevision invalidates all JWTs in the database of a stopped member, if [Target.Auth] has a revision. As with
 // [RaiseRevision], all members must have been frozen. It can be repeated.
 func RaiseAuthRevision(t Target) error {
 	path := databaseOf(t.Data)
-	if t.AuthRevision == 0 || !exists(path) {
+	if t.Auth.Revision == 0 || !exists(path) {
 		return nil
 	}
 	if err := CheckVersion(path); err != nil {
@@ -76,7 +76,7 @@ func RaiseAuthRevision(t Target) error {
 	options := &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType}
 	db, err := bbolt.Open(path, 0o600, options)
 	if err == nil {
-		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.AuthRevision, 0) }), db.Close())
+		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.Auth.Revision, 0) }), db.Close())
 	}
 	if err != nil {
 		return fmt.Errorf("raising the auth revision of %s: %w", t.Member, err)

@@ -41,19 +41,10 @@ type Target struct {
 	// clients have seen. If one of them is not 0, all revisions before are compacted, so that those who watch find out.
 	BumpRevision uint64
 	RaiseTo      int64
-	// DisableAuth turns authentication off in what is restored, for a cluster that is to ask nobody.
-	DisableAuth bool
-	// AuthDisabled, if set, is called if the data had authentication enabled until then.
+	// Auth is what happens to authentication. With Refuse, protected data fails with [ErrProtected].
+	Auth task.Auth
+	// AuthDisabled, if set, is called if Auth turns authentication off in data that required it.
 	AuthDisabled func()
-	// RefuseAuth fails with [ErrProtected] if the data requires authentication, unless DisableAuth is set.
-	RefuseAuth bool
-	// AuthRevision, unless it is 0, is the lowest revision of users and roles afterwards. It invalidates all earlier JWTs.
-	AuthRevision uint64
-	// EarlierAuthRevision is the cluster's revision of users and roles before the restore, or 0. A backup with this
-	// revision keeps it, because no JWT was revoked since. Some clients do not log in again when theirs is outdated.
-	EarlierAuthRevision uint64
-	// Declared, if set, are the users and roles in the current spec. Those removed from the spec since the backup are not restored.
-	Declared *task.Declared
 	// Etcdutl is the program of the minor that the cluster will have.
 	Etcdutl string
 	// Prepare, if there is one, may change the database after it was downloaded and checked. Added is how many bytes that adds, at least.
@@ -104,7 +95,7 @@ type Source struct {
 // after an error, and after it was killed: what is prepared already is recognized, and what is unfinished is made anew. Before, it
 // removes what earlier restores have left, which takes space.
 func Fill(ctx context.Context, s objectstore.Store, m Manifest, identities string, t Target) error {
-	removed, err := removedSince(m, t.Declared)
+	removed, err := removedSince(m, t.Auth.Declared)
 	if err != nil {
 		return err
 	}
@@ -178,11 +169,7 @@ func (t Target) fill(ctx context.Context, from Source) error {
 		}
 	}
 	t.progress(StageRestore, 0, from.Size)
-	restoration := restoration{
-		etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump,
-		disableAuth: t.DisableAuth, authDisabled: t.AuthDisabled, refuseAuth: t.RefuseAuth, authRevision: t.AuthRevision,
-		earlierAuthRevision: t.EarlierAuthRevision,
-	}
+	restoration := restoration{etcdutl: t.Etcdutl, arguments: t.arguments(), bump: t.bump, auth: t.Auth, authDisabled: t.AuthDisabled}
 	if err := restoration.run(ctx, database, t.dataFolders()[0].staged); err != nil {
 		return fmt.Errorf("etcdutl cannot restore %s: %w", from.Name, err)
 	}

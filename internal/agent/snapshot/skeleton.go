@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // restoration makes a data directory of a database, by etcd's own program.
@@ -22,12 +23,9 @@ type restoration struct {
 	arguments []string
 	// bump, if there is one, tells by how much the revision is raised, given the last one that there is.
 	bump func(last int64) uint64
-	// disableAuth turns authentication off. If it was on, authDisabled is called, unless that is nil.
-	disableAuth  bool
+	// auth and authDisabled are as in [Target].
+	auth         task.Auth
 	authDisabled func()
-	// refuseAuth, authRevision and earlierAuthRevision are as in [Target].
-	refuseAuth                        bool
-	authRevision, earlierAuthRevision uint64
 }
 
 // MakeData makes a data directory of a database, which becomes part of it. The arguments are those of etcdutl snapshot restore that say whose it is.

@@ -21,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/sizing"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // File is a snapshot that etcdctl or etcdutl has written, or a copy of a member's database.
@@ -62,7 +63,7 @@ func TakeFile(ctx context.Context, s objectstore.Store, from File, r Request, sc
 	endpoint, peer, data := "http://"+clientAddress, "http://"+peerAddress, filepath.Join(scratch.Folder, "data")
 	// Users stay in the data, but nobody is asked for a password. A cluster that wants that turns it on again.
 	restoration := restoration{
-		etcdutl: scratch.Etcdutl, arguments: []string{"--name", "scratch", "--initial-cluster", "scratch=" + peer, "--initial-advertise-peer-urls", peer}, disableAuth: true,
+		etcdutl: scratch.Etcdutl, arguments: []string{"--name", "scratch", "--initial-cluster", "scratch=" + peer, "--initial-advertise-peer-urls", peer}, auth: task.Auth{Disable: true},
 	}
 	if err := restoration.run(ctx, database, data); err != nil {
 		return failed(fmt.Errorf("%w: etcdutl cannot restore it: %w", ErrFile, err))

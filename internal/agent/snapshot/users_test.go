@@ -41,7 +41,7 @@ func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
 	} {
 		target := targets(t, source.programs)[0]
 		target.InitialCluster = map[string][]string{target.Member: target.InitialCluster[target.Member]}
-		target.Declared = &task.Declared{Cluster: cluster, Users: []string{"kept"}, Roles: []string{"kept"}}
+		target.Auth.Declared = &task.Declared{Cluster: cluster, Users: []string{"kept"}, Roles: []string{"kept"}}
 		if err := errors.Join(snapshot.Fill(t.Context(), s, made, "", target), snapshot.Swap(t.Context(), target)); err != nil {
 			t.Fatal(err)
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/loopback"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // scratchLimit is how long a restored etcd may take to serve, and to tell what it has: a minute, and a second more for each MiB of its database, as all
@@ -94,7 +95,7 @@ func restore(ctx context.Context, s objectstore.Store, m Manifest, identities st
 		return err
 	}
 	restoration := restoration{
-		etcdutl: scratch.Etcdutl, arguments: []string{"--name", "scratch", "--initial-cluster", "scratch=" + peer, "--initial-advertise-peer-urls", peer}, disableAuth: true,
+		etcdutl: scratch.Etcdutl, arguments: []string{"--name", "scratch", "--initial-cluster", "scratch=" + peer, "--initial-advertise-peer-urls", peer}, auth: task.Auth{Disable: true},
 	}
 	if err := restoration.run(ctx, database, data); err != nil {
 		return fmt.Errorf("etcdutl cannot restore the backup %q: %w", m.Name, err)

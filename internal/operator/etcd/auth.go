@@ -54,12 +54,8 @@ func (p *Pool) AuthStatus(ctx context.Context, address string) (enabled bool, re
 func AuthRevision(ctx context.Context, endpoints []Endpoint) int64 {
 	pool := NewPool()
 	defer pool.Close()
-	pool.SetCredentials(endpoints)
-	for _, s := range pool.Observe(ctx, endpoints).Statuses {
-		if !s.Answered || s.LeaderID == "" {
-			continue
-		}
-		endpoint := endpoints[slices.IndexFunc(endpoints, func(e Endpoint) bool { return e.Member == s.Member })]
+	endpoints, _ = pool.withLeader(ctx, endpoints)
+	for _, endpoint := range endpoints {
 		if enabled, revision, err := pool.AuthStatus(ctx, endpoint.Address); err == nil && enabled {
 			return int64(revision) //nolint:gosec // It is at most the time in microseconds.
 		}

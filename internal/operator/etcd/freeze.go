@@ -29,21 +29,17 @@ const freezeGracePeriod = 2 * time.Second
 func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCount int) error {
 	pool := NewPool() // The members stop right after: no connection to them is to stay.
 	defer pool.Close()
-	pool.SetCredentials(endpoints)
-	var serving []Endpoint
+	endpoints, statuses := pool.withLeader(ctx, endpoints)
 	lacks := 0
-	for _, s := range pool.Observe(ctx, endpoints).Statuses {
+	for _, s := range statuses {
 		switch {
-		case !s.Answered || s.LeaderID == "":
-			continue
 		case preventsFreeze(s, mark):
 			return fmt.Errorf("member %s has raised an alarm", s.Member)
 		case s.RaftApplied <= math.MaxInt32:
 			lacks = max(lacks, snapshotCount+1-int(s.RaftApplied))
 		}
-		serving = append(serving, endpoints[slices.IndexFunc(endpoints, func(e Endpoint) bool { return e.Member == s.Member })])
 	}
-	if endpoints = serving; len(endpoints) == 0 {
+	if len(endpoints) == 0 {
 		return errors.New("no member knows a leader")
 	}
 	if lacks > 0 {
@@ -62,6 +58,17 @@ func Freeze(ctx context.Context, endpoints []Endpoint, mark uint64, snapshotCoun
 		return errors.New("not all members have applied the alarm that blocks writes")
 	}
 	return nil
+}
+
+// withLeader returns the members that respond and know a leader, with their statuses.
+func (p *Pool) withLeader(ctx context.Context, endpoints []Endpoint) (found []Endpoint, statuses []state.MemberStatus) {
+	p.SetCredentials(endpoints)
+	for i, s := range p.Observe(ctx, endpoints).Statuses {
+		if s.Answered && s.LeaderID != "" {
+			found, statuses = append(found, endpoints[i]), append(statuses, s)
+		}
+	}
+	return found, statuses
 }
 
 // preventsFreeze reports whether a member has another alarm that rules a freeze out. With CORRUPT, the members' data may differ.

@@ -103,6 +103,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 			return Observed{}, err
 		}
 	}
+	built.Auth = observed.Auth()
 	observed.Target = built
 	if built.Cluster.EtcdCluster != nil {
 		if err := r.safety(ctx, built, &observed); err != nil {

@@ -76,7 +76,7 @@ func TestARestoreIsObserved(t *testing.T) {
 		Now: readertest.Now, WatchedSince: readertest.Now.Truncate(time.Second), Namespace: "default", Name: "undo", Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, CheckWanted: true, SafetyWanted: true,
 		Cluster: restoreplan.Cluster{
 			Exists: true, UID: "uid-1", StoppedFor: "other", Restored: "c0", ClusterID: "c1", Members: []string{"demo-0"}, Serves: true, Available: true, Stopped: true,
-			Message: "all is well", NewName: "demo-1", Revision: 70,
+			Message: "all is well", NewName: "demo-1", Revision: 70, Auth: restoreplan.ClusterAuth{Declared: &task.Declared{Cluster: "demo"}},
 		},
 		Places: map[string]restoreplan.Place{},
 		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{},

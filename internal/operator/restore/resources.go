@@ -26,6 +26,8 @@ type Target struct {
 	Cluster resources.Cluster
 	Backup  catalog.Backup
 	Agents  jobs.Agents
+	// Auth is what the plan has decided about authentication.
+	Auth task.Auth
 	// SeparateWAL are the members whose log has a volume of its own.
 	SeparateWAL map[string]bool
 	// PeerURLs are the members' peer URLs.
@@ -136,9 +138,11 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for a Job.
 	agent.Task = task.Task{Kind: task.Kind(key.Kind), OperatorVersion: r.Agents.Version, Restore: &task.Restore{
 		ID: string(r.UID), Member: member, InitialCluster: r.PeerURLs, WAL: r.SeparateWAL[member], BumpRevision: uint64(max(r.BumpRevision(), 0)),
-		RaiseTo: r.Status.RaisedTo, RaftIndex: uint64(max(r.Status.RaftIndex, 0)),
-		AuthRevision: uint64(max(r.Status.AuthRevision, 0)), EarlierAuthRevision: uint64(max(r.Status.EarlierAuthRevision, 0)),
+		RaiseTo: r.Status.RaisedTo,
 	}}
+	if key.Kind == restoreplan.Check || key.Kind == restoreplan.Fill || key.Kind == restoreplan.RollBack {
+		agent.Task.Restore.Auth = r.Auth
+	}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restoreplan.Compare {
 		jobs.AddMemberAccess(r.Cluster, &agent)
@@ -232,7 +236,7 @@ func (r Target) Identities() []string {
 func (r Target) addStoreInputs(agent *jobs.Agent) {
 	from := r.Backup.Agent("")
 	agent.Store, agent.Task.Cluster, agent.Task.Name = from.Store, from.Task.Cluster, from.Task.Name
-	agent.IdentitySecrets, agent.Task.Restore.RefuseAuth = r.Identities(), r.refusesAuth()
+	agent.IdentitySecrets = r.Identities()
 	if r.Spec.PointInTime != nil {
 		agent.Task.Restore.Moment = r.Spec.PointInTime.Time
 	}
@@ -251,25 +255,12 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 	} else {
 		r.addStoreInputs(agent)
 	}
-	agent.Task.Restore.First, agent.Task.Restore.DisableAuth = r.Status.EarlierClusterID == "", r.disablesAuth()
-	agent.Task.Restore.Declared = r.Cluster.DeclaredNames()
+	agent.Task.Restore.First = r.Status.EarlierClusterID == ""
 	agent.EtcdImage = r.Cluster.Names().ImageOf(r.Version())
 	if named := agent.Spec.Repository; named != "" {
 		agent.EtcdImage = named + ":v" + r.Version()
 	}
 	agent.EtcdImage = naming.Mirrored(r.Agents.Registry, agent.EtcdImage)
-}
-
-// disablesAuth reports whether authentication is turned off in the restored data.
-func (r Target) disablesAuth() bool {
-	return r.Cluster.Spec.Security.Auth.Mode == v1alpha1.AuthDisabled
-}
-
-// refusesAuth reports whether a protected backup has to wait for spec.security.auth.mode: it could lock out the clients
-// and the operator. A drill has no clients, and with TLS the operator's certificate makes it root.
-func (r Target) refusesAuth() bool {
-	keeps := naming.IsDrill(r.EtcdRestore) && r.Cluster.TLS().TalksTLS(state.PlaneClient)
-	return r.Cluster.Spec.Security.Auth.Mode == "" && !keeps
 }
 
 // sameNodeAffinity places a pod on the node of a member.

@@ -214,36 +214,3 @@ func TestTheFirstData(t *testing.T) {
 		}
 	}
 }
-
-func TestAgent_DisablesAuthenticationOnlyOnRequest(t *testing.T) {
-	drill := func(tls v1alpha1.ClientTLSMode) func(*restorectrl.Target) {
-		return func(r *restorectrl.Target) {
-			r.Labels, r.Cluster.Spec.Security.TLS.Client.Mode = map[string]string{v1alpha1.LabelDrillOf: "prod"}, tls
-		}
-	}
-	survivor := func(r *restorectrl.Target) { r.Spec.Survivor = &v1alpha1.SurvivorSource{} }
-	for name, c := range map[string]struct {
-		mode             v1alpha1.AuthMode
-		change           func(*restorectrl.Target)
-		disable, refuses bool
-	}{
-		"omitted":           {refuses: true},
-		"enabled":           {mode: v1alpha1.AuthEnabled},
-		"disabled":          {mode: v1alpha1.AuthDisabled, disable: true},
-		"survivor":          {change: survivor},
-		"drill with TLS":    {change: drill(v1alpha1.ClientTLSRequired)},
-		"drill without TLS": {change: drill(v1alpha1.ClientTLSDisabled), refuses: true},
-	} {
-		r := resourcetest.Restored(resourcetest.PlainBackup())
-		r.Status.Phase, r.Status.AuthRevision, r.Cluster.Spec.Security.Auth.Mode = v1alpha1.RestorePhaseFilling, 7, c.mode
-		if c.change != nil {
-			c.change(&r)
-		}
-		for _, kind := range []restoreplan.Kind{restoreplan.Check, restoreplan.Fill} {
-			got := r.Agent(restoreplan.AgentKey{Kind: kind}, "demo-1").Task.Restore
-			if got.DisableAuth != c.disable || got.RefuseAuth != c.refuses || int64(got.AuthRevision) != r.Status.AuthRevision {
-				t.Errorf("%s, %s: got %+v", name, kind, got)
-			}
-		}
-	}
-}

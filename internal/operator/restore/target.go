@@ -76,7 +76,7 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 	}
 	mayRollBack := phase == v1alpha1.RestorePhaseComparing || phase == v1alpha1.RestorePhaseRestored
 	if (stops && !revives || mayRollBack && observed.Recorded.EarlierAuthRevision != 0) && c.Status.Auth != nil {
-		observed.Cluster.AuthRevision = etcd.AuthRevision(ctx, r.Endpoints(ctx, r.Reader, c))
+		observed.Cluster.Auth.Revision = etcd.AuthRevision(ctx, r.Endpoints(ctx, r.Reader, c))
 	}
 	noVolumes := observed.Cluster.AwaitsFirstData && phase != v1alpha1.RestorePhaseFilling
 	if noVolumes || slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseBackingUp, v1alpha1.RestorePhaseStarting,
@@ -95,12 +95,12 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 		Available:   meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionAvailable),
 		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.Lifecycle().RestoredRevision(), RequiresPlacement: RequiresPlacement(c),
 	}
-	seen.HasAuthMode = c.Spec.Security.Auth.Mode != ""
+	seen.Auth = restoreplan.ClusterAuth{Mode: c.Spec.Security.Auth.Mode, Declared: c.DeclaredNames(), ClientTLS: c.TLS().TalksTLS(state.PlaneClient)}
 	var err error
 	if seen.AwaitsFirstData, err = inventory.AwaitsFirstData(ctx, r.Reader, c); err != nil {
 		return seen, err
 	}
-	if seen.SimpleTokens, err = inventory.UsesSimpleTokens(ctx, r.Reader, c); err != nil {
+	if seen.Auth.SimpleTokens, err = inventory.UsesSimpleTokens(ctx, r.Reader, c); err != nil {
 		return seen, err
 	}
 	for i := range status.Members {

@@ -1,6 +1,34 @@
 package plan
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+)
+
+// ClusterAuth is how a cluster authenticates its clients.
+type ClusterAuth struct {
+	// Mode is spec.security.auth.mode, and Declared are the users and roles in the spec.
+	Mode     v1alpha1.AuthMode
+	Declared *task.Declared
+	// ClientTLS reports whether the operator's certificate makes it root, so that it needs no password.
+	ClientTLS bool
+	// SimpleTokens reports whether clients get simple tokens when they log in.
+	SimpleTokens bool
+	// Revision is etcd's revision of users and roles. It is 0 unless a quorum has reported that it enforces authentication.
+	Revision int64
+}
+
+// Auth decides what the agents do to authentication in the data.
+func (o Observation) Auth() task.Auth {
+	c, r := o.Cluster.Auth, o.Recorded
+	return task.Auth{
+		Disable: c.Mode == v1alpha1.AuthDisabled,
+		// Protected data could lock out the clients and the operator. A drill has no clients.
+		Refuse:   c.Mode == "" && o.Survivor == nil && (!o.Drill || !c.ClientTLS),
+		Revision: uint64(max(r.AuthRevision, 0)), KeptRevision: uint64(max(r.EarlierAuthRevision, 0)),
+		RaftIndex: uint64(max(r.RaftIndex, 0)), Declared: c.Declared,
+	}
+}
 
 // needsAuthMode names the lines with which a restore of protected data continues.
 const needsAuthMode = "The data requires authentication, but the EtcdCluster has no spec.security.auth.mode. To continue, add " +
@@ -15,12 +43,12 @@ func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 		if !agent.Failed || !agent.Protected || agent.Foreign {
 			continue
 		}
-		if waits = true; o.Cluster.HasAuthMode && !agent.Terminating {
+		if waits = true; !o.Auth().Refuse && !agent.Terminating {
 			d.Actions = append(d.Actions, RemoveAgent{key})
 		}
 	}
 	switch {
-	case waits && o.Cluster.HasAuthMode:
+	case waits && !o.Auth().Refuse:
 		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, "Restarting the agents with spec.security.auth.mode")
 	case waits:
 		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoreBlocked, needsAuthMode)
@@ -32,7 +60,7 @@ func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 // so that all members get the same data even if the operator is upgraded during the restore.
 func (o Observation) recordAuth(r *Report) {
 	r.AuthRevision = o.unseenAuthRevision()
-	if o.Cluster.SimpleTokens {
+	if o.Cluster.Auth.SimpleTokens {
 		r.RaftIndex = max(o.Recorded.RaftIndex, o.unseenIndex(r.RaisedTo))
 	}
 }
@@ -59,7 +87,7 @@ func (o Observation) unseenAuthRevision() int64 { return o.Now.UnixMicro() }
 // rollBackAuthRevision is the revision of users and roles for the earlier data in a rollback, or 0 to leave it
 // unchanged. Unless the members were frozen, one of them could reject a write in its WAL that the others have applied.
 func (o Observation) rollBackAuthRevision() int64 {
-	noneRevoked := o.Cluster.AuthRevision != 0 && o.Cluster.AuthRevision == o.Recorded.EarlierAuthRevision
+	noneRevoked := o.Cluster.Auth.Revision != 0 && o.Cluster.Auth.Revision == o.Recorded.EarlierAuthRevision
 	if !o.served() || o.Recorded.EarlierRevision == 0 || noneRevoked {
 		return 0
 	}

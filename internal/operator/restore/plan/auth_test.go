@@ -9,7 +9,9 @@ import (
 
 func TestRaftIndex_RisesWithSimpleTokensOnly(t *testing.T) {
 	for _, simple := range []bool{true, false} {
-		w := newWorld(t, func(o *Observation) { o.Cluster.SimpleTokens, o.Bump, o.Completion = simple, 1_000_000_000, Manual })
+		w := newWorld(t, func(o *Observation) {
+			o.Cluster.Auth.SimpleTokens, o.Bump, o.Completion = simple, 1_000_000_000, Manual
+		})
 		began := w.Now.UnixMicro()
 		w.settle()
 		restored := w.Recorded.RaftIndex
@@ -35,7 +37,7 @@ func TestProtectedData_WaitsForTheAuthMode(t *testing.T) {
 				t.Fatalf("want a wait in %s, got %s, %+v, %+v", phase, d.Report.Phase, c, d.Actions)
 			}
 		}
-		w.Cluster.HasAuthMode = true
+		w.Cluster.Auth.Mode = v1alpha1.AuthEnabled
 		w.ends(v1alpha1.RestorePhaseCompleted, after)
 	}
 }
@@ -45,9 +47,9 @@ func TestAuthRevision_StaysInARollbackIfNoTokenWasRevoked(t *testing.T) {
 		atStop, atRollback int64
 		raised             bool
 	}{{7, 7, false}, {7, 8, true}, {7, 0, true}, {0, 0, true}} {
-		w := newWorld(t, func(o *Observation) { o.Bump, o.Completion, o.Cluster.AuthRevision = 1_000_000_000, Manual, c.atStop })
+		w := newWorld(t, func(o *Observation) { o.Bump, o.Completion, o.Cluster.Auth.Revision = 1_000_000_000, Manual, c.atStop })
 		w.settle()
-		w.Cluster.AuthRevision, w.Completion = c.atRollback, RollBackNow
+		w.Cluster.Auth.Revision, w.Completion = c.atRollback, RollBackNow
 		w.ends(v1alpha1.RestorePhaseRolledBack, before)
 		if r := w.Recorded; r.EarlierAuthRevision != c.atStop || (r.AuthRevision != 0) != c.raised {
 			t.Errorf("%+v: recorded %d, and raised to %d", c, r.EarlierAuthRevision, r.AuthRevision)

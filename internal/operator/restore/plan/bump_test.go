@@ -89,7 +89,7 @@ func TestRevisionsThatAreToStay(t *testing.T) {
 func restoredWithLagging(t *testing.T, lagging map[string]int64, change func(*Observation)) *world {
 	t.Helper()
 	w := newWorld(t, func(o *Observation) {
-		o.Bump, o.Completion, o.Cluster.SimpleTokens = 1_000_000_000, Manual, true
+		o.Bump, o.Completion, o.Cluster.Auth.SimpleTokens = 1_000_000_000, Manual, true
 		change(o)
 	})
 	w.lagging = lagging

@@ -108,12 +108,7 @@ type Cluster struct {
 	Deleting bool
 	Paused   bool
 	InMemory bool
-	// HasAuthMode reports whether spec.security.auth.mode is set.
-	HasAuthMode bool
-	// SimpleTokens reports whether clients get simple tokens when they log in.
-	SimpleTokens bool
-	// AuthRevision is etcd's revision of users and roles, or 0 if it is unknown. It is read before the members stop.
-	AuthRevision int64
+	Auth     ClusterAuth
 	// RequiresPlacement reports whether its members have required pod affinity, anti-affinity or topology spread constraints.
 	RequiresPlacement bool
 	// AwaitsFirstData is whether it waits for its first data.

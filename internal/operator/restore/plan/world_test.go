@@ -255,7 +255,7 @@ func (w *world) work() {
 			continue
 		}
 		agent.Ended = true
-		if w.refusesProtected && !w.Cluster.HasAuthMode && (key.Kind == Check || key.Kind == Fill) {
+		if w.refusesProtected && w.Auth().Refuse && (key.Kind == Check || key.Kind == Fill) {
 			agent.Failed, agent.Protected = true, true
 			w.Agents[key] = agent
 			continue

@@ -3,7 +3,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 100b4b80ee
+    etcd.etcd.io/applied-hash: 7cdc6d729d
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -56,7 +56,7 @@ spec:
         - run
         env:
         - name: ETCD_AGENT_TASK
-          value: '{"kind":"Check","operatorVersion":"1","store":{"folder":"etcd"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"refuseAuth":true,"bumpRevision":1000000000,"etcdVersion":"3.6.16"}}'
+          value: '{"kind":"Check","operatorVersion":"1","store":{"folder":"etcd"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"bumpRevision":1000000000,"etcdVersion":"3.6.16"}}'
         image: gcr.io/etcd-development/etcd:v3.6.16
         name: agent
         resources:
@@ -122,7 +122,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    etcd.etcd.io/applied-hash: 2859f91aba
+    etcd.etcd.io/applied-hash: 60c0cf12c7
   labels:
     app.kubernetes.io/instance: undo
     app.kubernetes.io/managed-by: etcd-operator
@@ -177,7 +177,7 @@ spec:
         - run
         env:
         - name: ETCD_AGENT_TASK
-          value: '{"kind":"Fill","operatorVersion":"1","store":{"folder":"etcd"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"refuseAuth":true,"bumpRevision":1000000000,"etcdVersion":"3.6.16"}}'
+          value: '{"kind":"Fill","operatorVersion":"1","store":{"folder":"etcd"},"cluster":{"namespace":"default","name":"demo","uid":"uid-1"},"name":"nightly-0d8f7a6b5c4d","restore":{"id":"uid-2","member":"demo-1","initialCluster":{"demo-1":"http://demo-1-0.demo-peer.default.svc.cluster.local:2380","demo-2":"http://demo-2-0.demo-peer.default.svc.cluster.local:2380"},"bumpRevision":1000000000,"etcdVersion":"3.6.16"}}'
         image: gcr.io/etcd-development/etcd:v3.6.16
         name: agent
         resources:
