@@ -123,7 +123,16 @@ type EtcdClusterStatus struct {
 	// +optional
 	Recovery *RecoveryStatus `json:"recovery,omitempty"`
 
-	// Restores are the names of the last EtcdRestores that have started. Another one with such a name waits for an approval.
+	// EncryptsBackups reports that spec.backup.encryption last had recipients, also in an earlier EtcdCluster on these PVCs. While
+	// that field is then unset, backups wait.
+	// +optional
+	EncryptsBackups bool `json:"encryptsBackups,omitempty"`
+
+	// FirstAvailableAt is when the cluster first served clients.
+	// +optional
+	FirstAvailableAt *metav1.Time `json:"firstAvailableAt,omitempty"`
+
+	// Restores are the names of the last EtcdRestores that have started or waited for an approval. Another one with such a name waits.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
 	// +kubebuilder:validation:items:MaxLength=253

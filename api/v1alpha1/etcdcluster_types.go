@@ -25,7 +25,7 @@ import (
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?security.?tls.?peer.?source.?secrets.hasValue() || ![self.spec.security.tls.peer.source.secrets.member.name].exists(n, n in [self.metadata.name + '-peer-tls', self.metadata.name + '-peer-ca']) || oldSelf.hasValue() && oldSelf.value().spec.?security.?tls.?peer.?source.?secrets.hasValue() && oldSelf.value().spec.security.tls.peer.source.secrets == self.spec.security.tls.peer.source.secrets`,messageExpression=`'spec.security.tls.peer.source.secrets must not name %s-peer-tls or %s-peer-ca: the operator writes Secrets with these names; give yours another name'.format([self.metadata.name, self.metadata.name])`,optionalOldSelf=true,fieldPath=".spec.security.tls.peer.source.secrets"
 // +kubebuilder:validation:XValidation:rule=`!self.spec.?services.?client.?name.hasValue() || !self.spec.services.client.name.startsWith(self.metadata.name + '-') || !self.spec.services.client.name.substring(size(self.metadata.name) + 1).matches('^(peer|[0-9]+)$')`,message="spec.services.client.name must not be <cluster>-peer or <cluster>-<number>: the operator creates Services with these names",fieldPath=".spec.services.client.name"
 // +kubebuilder:validation:XValidation:rule=`!(has(self.spec.migration) ? self.spec.size == 0 : oldSelf.hasValue() && has(oldSelf.value().spec.migration)) || has(self.status) && has(self.status.conditions) && self.status.conditions.exists(c, c.type == 'Migrated' && c.status == 'True')`,message="spec.migration cannot be removed, and spec.size cannot be 0, until the migration has completed. To cancel it, set spec.migration.stage to Abort and then delete the EtcdCluster",optionalOldSelf=true,fieldPath=".spec.migration"
-// +kubebuilder:validation:XValidation:rule=`!oldSelf.hasValue() || has(self.spec.bootstrap) || !has(oldSelf.value().spec.bootstrap) || has(self.status) && has(self.status.clusterID) && (!has(oldSelf.value().spec.bootstrap.mirror) || has(self.status.conditions) && self.status.conditions.all(c, c.type != 'Mirrored' || c.status == 'True'))`,message="spec.bootstrap cannot be removed until the cluster has its data, and a mirror has cut over",optionalOldSelf=true,fieldPath=".spec.bootstrap",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!oldSelf.hasValue() || has(self.spec.bootstrap) || !has(oldSelf.value().spec.bootstrap) || has(self.status) && (has(self.status.clusterID) ? !has(oldSelf.value().spec.bootstrap.mirror) || has(self.status.conditions) && self.status.conditions.all(c, c.type != 'Mirrored' || c.status == 'True') : has(self.status.conditions) && self.status.conditions.exists(c, c.reason == 'DataVolumesExist'))`,message="spec.bootstrap cannot be removed until the cluster has its data, and a mirror has cut over",optionalOldSelf=true,fieldPath=".spec.bootstrap",reason=FieldValueForbidden
 type EtcdCluster struct {
 	metav1.TypeMeta `json:",inline"`
 	// +optional
@@ -126,7 +126,8 @@ type EtcdClusterSpec struct {
 	DeletionProtection DeletionProtection `json:"deletionProtection,omitempty"`
 
 	// Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
-	// data, and removed afterwards. It is ignored if PVCs of an earlier cluster exist.
+	// data, and removed afterwards. If PVCs of an earlier cluster exist, the cluster waits until you remove
+	// this field or those PVCs, unless spec.backup.initialData is Latest.
 	// +optional
 	Bootstrap *BootstrapSpec `json:"bootstrap,omitempty"`
 

@@ -20,7 +20,6 @@ import (
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Complete")].message`,description="What is being done, or went wrong"
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || size(self.metadata.name) <= 50`,messageExpression=`'metadata.name %s has %d characters, must have at most 50: Job names are derived from it'.format([self.metadata.name, size(self.metadata.name)])`,optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')`,message="metadata.name must be of lower-case letters, digits and '-', without dots: Job names are derived from it",optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`oldSelf.hasValue() || !has(self.spec.completion) || self.spec.completion in ['Automatic','Manual']`,message="spec.completion cannot be Confirm or RollBack at creation: start with Automatic or Manual",fieldPath=".spec.completion",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'RollBack' || has(self.spec.keys) || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['Confirming','Completed']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'RollBack')`,message="spec.completion cannot become RollBack: the previous data is being deleted; create another EtcdRestore, for example of status.safetyBackup",fieldPath=".spec.completion",optionalOldSelf=true
 // +kubebuilder:validation:XValidation:rule=`!has(self.spec.completion) || self.spec.completion != 'Confirm' || !has(self.status) || !has(self.status.phase) || !(self.status.phase in ['RollingBack','RolledBack']) || !oldSelf.hasValue() || (has(oldSelf.value().spec.completion) && oldSelf.value().spec.completion == 'Confirm')`,message="spec.completion cannot become Confirm: the restore is being rolled back; create another EtcdRestore",fieldPath=".spec.completion",optionalOldSelf=true
 type EtcdRestore struct {
@@ -125,7 +124,8 @@ type EtcdRestoreSpec struct {
 	SafetyBackup SafetyBackupMode `json:"safetyBackup,omitempty"`
 
 	// Completion controls when the previous data is deleted. Automatic deletes it after the restored data is verified. Manual waits
-	// until you set Confirm, which deletes it, or RollBack, which returns to it.
+	// until you set Confirm, which deletes it, or RollBack, which returns to it. A restore that is created with one of these
+	// two values waits for an approval.
 	// +kubebuilder:default=Automatic
 	// +optional
 	Completion RestoreCompletion `json:"completion,omitempty"`
@@ -357,14 +357,23 @@ type EtcdRestoreStatus struct {
 	// +optional
 	AuthRevision int64 `json:"authRevision,omitempty"`
 
-	// EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. Data with
-	// this revision is not raised to authRevision, because no JWT was revoked since.
+	// EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. The cluster's
+	// own data with this revision is not raised to authRevision, because no JWT was revoked since.
 	// +optional
 	EarlierAuthRevision int64 `json:"earlierAuthRevision,omitempty"`
 
 	// AuthDisabled reports that the backup required authentication, and the restore turned it off because the cluster's spec.security.auth.mode is Disabled.
 	// +optional
 	AuthDisabled bool `json:"authDisabled,omitempty"`
+
+	// LeasesExpiredAt is when the age of the data was measured. Leases with a shorter TTL are revoked with their keys. It is unset
+	// if all leases are kept.
+	// +optional
+	LeasesExpiredAt *metav1.Time `json:"leasesExpiredAt,omitempty"`
+
+	// ExpiredLeases is the number of leases that the restore revoked, or else its rollback.
+	// +optional
+	ExpiredLeases int64 `json:"expiredLeases,omitempty"`
 
 	// EarlierRevision is the revision at which the previous data was frozen. Without it, a rollback cannot bump the revision.
 	// +optional

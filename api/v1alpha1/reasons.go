@@ -336,6 +336,8 @@ const (
 	ReasonClusterNotFound = "ClusterNotFound"
 	// No store is configured, or a Secret or PVC that it needs is missing.
 	ReasonStoreMissing = "StoreMissing"
+	// The cluster's backups were encrypted, but `spec.backup.encryption` is unset. Set it, or set `recipients: []` in it.
+	ReasonEncryptionUnset = "EncryptionUnset"
 	// A Secret in `spec.source`, or one of its keys, is missing.
 	ReasonSourceMissing = "SourceMissing"
 	// The agent image is not configured. Start the operator with `--agent-image`.
@@ -414,8 +416,6 @@ const (
 	ReasonNoEarlierData = "NoEarlierData"
 	// The cluster continues the data in the message.
 	ReasonContinued = "Continued"
-	// The cluster runs on existing PVCs, so `spec.bootstrap` was not used.
-	ReasonBootstrapNotUsed = "BootstrapNotUsed"
 	// The store has data that the cluster does not continue. The message has the commands that restore or dismiss it, and says if a copy
 	// has run at the same time.
 	ReasonEarlierDataFound = "EarlierDataFound"

@@ -1497,6 +1497,10 @@ func (in *EtcdClusterStatus) DeepCopyInto(out *EtcdClusterStatus) {
 		*out = new(RecoveryStatus)
 		(*in).DeepCopyInto(*out)
 	}
+	if in.FirstAvailableAt != nil {
+		in, out := &in.FirstAvailableAt, &out.FirstAvailableAt
+		*out = (*in).DeepCopy()
+	}
 	if in.Restores != nil {
 		in, out := &in.Restores, &out.Restores
 		*out = make([]string, len(*in))
@@ -1694,6 +1698,10 @@ func (in *EtcdRestoreStatus) DeepCopyInto(out *EtcdRestoreStatus) {
 		in, out := &in.Members, &out.Members
 		*out = make([]string, len(*in))
 		copy(*out, *in)
+	}
+	if in.LeasesExpiredAt != nil {
+		in, out := &in.LeasesExpiredAt, &out.LeasesExpiredAt
+		*out = (*in).DeepCopy()
 	}
 	if in.UnfrozenMembers != nil {
 		in, out := &in.UnfrozenMembers, &out.UnfrozenMembers

@@ -322,7 +322,8 @@ spec:
                 default: Automatic
                 description: |-
                   Completion controls when the previous data is deleted. Automatic deletes it after the restored data is verified. Manual waits
-                  until you set Confirm, which deletes it, or RollBack, which returns to it.
+                  until you set Confirm, which deletes it, or RollBack, which returns to it. A restore that is created with one of these
+                  two values waits for an approval.
                 enum:
                 - Automatic
                 - Manual
@@ -726,14 +727,10 @@ spec:
                   revisions and leases.
                 maxLength: 64
                 type: string
-              dropsRemovedUsers:
-                description: DropsRemovedUsers reports that users and roles removed
-                  from the cluster's spec since the backup are not restored.
-                type: boolean
               earlierAuthRevision:
                 description: |-
-                  EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. Data with
-                  this revision is not raised to authRevision, because no JWT was revoked since.
+                  EarlierAuthRevision is etcd's revision of users and roles before the cluster stopped, or 0 if it is unknown. The cluster's
+                  own data with this revision is not raised to authRevision, because no JWT was revoked since.
                 format: int64
                 type: integer
               earlierClusterID:
@@ -748,6 +745,11 @@ spec:
               earlierRevision:
                 description: EarlierRevision is the revision at which the previous
                   data was frozen. Without it, a rollback cannot bump the revision.
+                format: int64
+                type: integer
+              expiredLeases:
+                description: ExpiredLeases is the number of leases that the restore
+                  revoked, or else its rollback.
                 format: int64
                 type: integer
               forgottenAt:
@@ -819,6 +821,12 @@ spec:
                   whole WAL is applied.
                 format: int64
                 type: integer
+              leasesExpiredAt:
+                description: |-
+                  LeasesExpiredAt is when the age of the data was measured. Leases with a shorter TTL are revoked with their keys. It is unset
+                  if all leases are kept.
+                format: date-time
+                type: string
               leftBehind:
                 description: LeftBehind lists the excluded members. Their PVCs are
                   kept, but are not used again unless the restore is rolled back.
@@ -1025,12 +1033,6 @@ spec:
             without dots: Job names are derived from it'
           optionalOldSelf: true
           rule: oldSelf.hasValue()||self.metadata.name.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
-        - fieldPath: .spec.completion
-          message: 'spec.completion cannot be Confirm or RollBack at creation: start
-            with Automatic or Manual'
-          optionalOldSelf: true
-          rule: oldSelf.hasValue()||!has(self.spec.completion)||self.spec.completion
-            in ['Automatic','Manual']
         - fieldPath: .spec.completion
           message: 'spec.completion cannot become RollBack: the previous data is being
             deleted; create another EtcdRestore, for example of status.safetyBackup'

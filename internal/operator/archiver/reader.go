@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/archiver/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -53,7 +54,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	}
 	o := Observed{Cluster: c, Live: live, Observation: plan.Observation{
 		Enabled: c.Archives(), Wanted: WantsArchiver(c), StoppedForRestore: c.Lifecycle().StoppedFor() != "", HasAgentImage: r.Agents.Image != "",
-		Recorded: reporting.ClusterCondition(cluster, v1alpha1.ConditionArchived),
+		Recorded: reporting.ClusterCondition(cluster, v1alpha1.ConditionArchived), Unencrypted: catalog.EncryptionProblem(c),
 	}}
 	if live != nil {
 		o.Deployment = plan.Deployment{

@@ -37,6 +37,9 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) reporting.
 	case c.Lifecycle().StoppedFor() != "":
 		return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdRestore %s has stopped EtcdCluster %s: the backup will start when a voter is healthy again", c.Lifecycle().StoppedFor(), name)}
 	}
+	if problem := EncryptionProblem(c); !problem.IsZero() && backup.Spec.Encryption == nil {
+		return problem
+	}
 	// The safety backup of a restore is made in spite of the alarm: it keeps what is about to be replaced.
 	if check := c.Status.DataCheck; check != nil && check.Alarm && backup.Annotations[naming.AnnotationSafetyFor] == "" {
 		message := fmt.Sprintf("EtcdCluster %s has a CORRUPT alarm, so a backup could contain wrong data: it will start when the alarm is cleared", name)
@@ -53,6 +56,16 @@ func ClusterProblem(backup *v1alpha1.EtcdBackup, c resources.Cluster) reporting.
 			"EtcdCluster %s is being migrated, and has no voter of its own yet: the backup will start at the latest after %s", name, kubectl.For(c).ConfirmMigration())}
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonClusterUnavailable, Message: fmt.Sprintf("EtcdCluster %s has no healthy voter: the backup will start when it has one", name)}
+}
+
+// EncryptionProblem reports a cluster that would store its data unencrypted only because its spec omits the setting.
+func EncryptionProblem(c resources.Cluster) reporting.Problem {
+	if !c.Status.EncryptsBackups || c.Spec.Backup == nil || c.Spec.Backup.Encryption != nil {
+		return reporting.Problem{}
+	}
+	return reporting.Problem{Reason: v1alpha1.ReasonEncryptionUnset, Message: fmt.Sprintf(
+		"earlier backups of EtcdCluster %s were encrypted, but its spec.backup.encryption is unset: "+
+			"set it, or add encryption: {recipients: []} to store them unencrypted", c.Name)}
 }
 
 // GivesSnapshots is whether a member can be asked for a snapshot: a voter that serves. One with an alarm is not healthy, but it serves reads: its owner

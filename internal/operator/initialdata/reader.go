@@ -10,7 +10,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/initialdata/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
@@ -39,12 +38,6 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 	}
 	from, name := task.AtPath(bootstrap.Path)
 	o.BootstrapFrom, o.BootstrapBackup = from.UID, name
-	if c.Spec.Bootstrap != nil && !waiting && life.RestoredClusterID() == "" {
-		pvcs, err := inventory.Claims(ctx, r.Reader.Cache, c)
-		if o.BootstrapUnused = life.HasEarlierClaims(pvcs); err != nil {
-			return o, agent, err
-		}
-	}
 	if c.Spec.Backup != nil {
 		backups, err := catalog.CachedBackups(ctx, r.Client, c.EtcdCluster)
 		if err != nil {
@@ -56,7 +49,7 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 		if o.NeedsChoice && r.missingIdentity(ctx, c, agent) != "" {
 			agent.IdentitySecrets = nil // An empty store needs no key, and the agent reports data that it cannot decrypt.
 		}
-		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice, o.BootstrapUnused})
+		o.Hash = naming.Hash([]any{agent.Store, agent.Secondary, agent.Spec, agent.IdentitySecrets, agent.Task.Survey, o.Choice})
 		if o.NeedsChoice {
 			o.Hash = naming.Hash([]any{o.Hash, o.NeedsChoice}) // Setting Latest starts another check immediately.
 		}

@@ -49,7 +49,7 @@ func waitsAgain(c resources.Cluster, claims []corev1.PersistentVolumeClaim) bool
 }
 
 // AwaitsFirstData is whether a cluster waits for its first data. The status of an EtcdCluster that was made again is as empty, but if an
-// earlier one of its name has left volumes, their data is used. Volumes that the restore of the first data has left do not count. Nor does the note that the first
+// earlier one of its name has left volumes, nothing may be restored onto them. Volumes that the restore of the first data has left do not count. Nor does the note that the first
 // data was wrong if somebody has put it back: a cluster that serves would be given the data of the backup.
 func AwaitsFirstData(ctx context.Context, r *kube.Reader, c resources.Cluster) (bool, error) {
 	if !c.Lifecycle().AwaitsFirstData() {

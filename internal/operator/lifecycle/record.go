@@ -28,6 +28,8 @@ type Record struct {
 	Sizing      v1alpha1.SizingRule       `json:"sizing,omitempty"`
 	MinQuota    int64                     `json:"minQuota,omitempty"`
 	SizeClass   v1alpha1.SizeClass        `json:"sizeClass,omitempty"`
+	// EncryptsBackups is status.encryptsBackups.
+	EncryptsBackups bool `json:"encryptsBackups,omitempty"`
 	// InheritsMesh reports that status.ambientMesh was Inherited.
 	InheritsMesh bool `json:"inheritsMesh,omitempty"`
 }
@@ -57,8 +59,17 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 	if mode := c.Status.AmbientMesh; mode != "" {
 		record.InheritsMesh = mode == v1alpha1.MeshInherited
 	}
+	record.EncryptsBackups = c.encryptsBackups(record)
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")
+}
+
+// encryptsBackups returns the choice in the spec, or else the last one that the status or a record has.
+func (c Cluster) encryptsBackups(record Record) bool {
+	if spec := c.Spec.Backup; spec != nil && spec.Encryption != nil {
+		return len(spec.Encryption.Recipients) > 0
+	}
+	return c.Status.EncryptsBackups || record.EncryptsBackups
 }
 
 // compaction returns the compaction mode in the status, unless that is only Disabled because etcd compacts.
@@ -99,6 +110,7 @@ func (c Cluster) Keeps(pvc *corev1.PersistentVolumeClaim) bool {
 
 // Recall adds to a status what it has lost with an earlier EtcdCluster.
 func (c Cluster) Recall(status state.Report, pvcs []corev1.PersistentVolumeClaim) state.Report {
+	status.EncryptsBackups = c.encryptsBackups(c.Remembered(pvcs))
 	auth := ptr.Deref(status.Auth, v1alpha1.AuthStatus{})
 	if len(auth.Users) == 0 && c.Spec.Security.Auth.Mode == v1alpha1.AuthEnabled {
 		record := c.Remembered(pvcs)

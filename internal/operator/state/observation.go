@@ -141,6 +141,8 @@ type Spec struct {
 	DeferredChanges reporting.Problem
 	// Bootstrap is the EtcdBackup whose data the cluster begins with.
 	Bootstrap string
+	// RequiresBootstrap reports that the PVCs of an earlier cluster are no substitute for that data.
+	RequiresBootstrap bool
 	// Version is the etcd version to run next, MAJOR.MINOR.PATCH: that of the spec, or one on the way to it, see
 	// [NextVersion].
 	Version string
@@ -564,8 +566,8 @@ type EarlierVolume struct {
 }
 
 // AwaitsData is whether the cluster waits for the data of a backup. The restore says in the EtcdCluster when all data is there, and no member
-// is made before; volumes that it has filled so far do not count. If volumes of an earlier EtcdCluster exist, their data is used and the
-// backup is ignored.
+// is made before; volumes that it has filled so far do not count. If volumes of an earlier EtcdCluster exist, their data is used, unless
+// [Observation.RejectsEarlierData].
 func (o Observation) AwaitsData() bool {
 	if o.Cluster.Spec.Bootstrap == "" && o.Cluster.StoreCheck.IsZero() || o.Cluster.Recorded.ClusterID != "" {
 		return false
@@ -573,6 +575,13 @@ func (o Observation) AwaitsData() bool {
 	return o.Cluster.Restored == Unsettled || !slices.ContainsFunc(o.Members, func(m Member) bool {
 		return m.Workload.Exists() || slices.ContainsFunc(m.Volumes, func(volume Volume) bool { return volume.FoundedBy != o.Cluster.UID })
 	})
+}
+
+// RejectsEarlierData reports whether a new cluster must not start on the PVCs of an earlier one, because its spec asks for other data.
+// Members that already run are adopted regardless.
+func (o Observation) RejectsEarlierData() bool {
+	return o.Cluster.Spec.RequiresBootstrap && o.Cluster.Restored == "" &&
+		!slices.ContainsFunc(o.Members, func(m Member) bool { return m.Workload.Exists() })
 }
 
 // QuorumLossPolicy is what the operator does by itself when the majority of the members is lost. Anything else than these leaves it to people.

@@ -65,7 +65,7 @@ func NewView(o Observation) *View {
 	slices.SortStableFunc(v.Members, func(a, b Member) int { return CompareNames(a.Name, b.Name) })
 	v.adjustSpecForMigration()
 	v.ClusterID = o.Cluster.Recorded.ClusterID
-	if v.ClusterID == "" && !o.AwaitsData() {
+	if v.ClusterID == "" && !o.AwaitsData() && !o.RejectsEarlierData() {
 		v.ClusterID = o.markedClusterID()
 	}
 	if v.ClusterID != "" && o.Etcd.List.ClusterID != v.ClusterID {

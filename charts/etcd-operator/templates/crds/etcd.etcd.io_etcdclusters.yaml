@@ -1106,7 +1106,8 @@ spec:
               bootstrap:
                 description: |-
                   Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
-                  data, and removed afterwards. It is ignored if PVCs of an earlier cluster exist.
+                  data, and removed afterwards. If PVCs of an earlier cluster exist, the cluster waits until you remove
+                  this field or those PVCs, unless spec.backup.initialData is Latest.
                 properties:
                   backupRef:
                     description: BackupRef is the EtcdBackup to bootstrap from.
@@ -5560,6 +5561,11 @@ spec:
                   up.
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?[0-9]{1,2}))?$
                 x-kubernetes-int-or-string: true
+              encryptsBackups:
+                description: |-
+                  EncryptsBackups reports that spec.backup.encryption last had recipients, also in an earlier EtcdCluster on these PVCs. While
+                  that field is then unset, backups wait.
+                type: boolean
               endpoints:
                 description: Endpoints are the URL of the client Service, followed
                   by the client URLs of the members.
@@ -5569,6 +5575,10 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
+              firstAvailableAt:
+                description: FirstAvailableAt is when the cluster first served clients.
+                format: date-time
+                type: string
               incidents:
                 description: Incidents are the last 20 failures, newest first.
                 items:
@@ -5994,7 +6004,8 @@ spec:
                 type: object
               restores:
                 description: Restores are the names of the last EtcdRestores that
-                  have started. Another one with such a name waits for an approval.
+                  have started or waited for an approval. Another one with such a
+                  name waits.
                 items:
                   maxLength: 253
                   type: string
@@ -6090,7 +6101,8 @@ spec:
             and a mirror has cut over
           optionalOldSelf: true
           reason: FieldValueForbidden
-          rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&has(self.status.clusterID)&&(!has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''))'
+          rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&(has(self.status.clusterID)
+            ? !has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''):has(self.status.conditions)&&self.status.conditions.exists(c,c.reason==''DataVolumesExist''))'
     served: true
     storage: true
     subresources:

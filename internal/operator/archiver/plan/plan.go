@@ -20,8 +20,10 @@ type Observation struct {
 	Enabled, Wanted   bool
 	StoppedForRestore bool
 	HasAgentImage     bool
-	FlushInterval     time.Duration
-	Deployment        Deployment
+	// Unencrypted is why the archiver must not start: it would store data unencrypted against an earlier choice.
+	Unencrypted   reporting.Problem
+	FlushInterval time.Duration
+	Deployment    Deployment
 	// LaggingFor is how long the Deployment has had no ready pod. Problem is the cause, which is read only after the GracePeriod.
 	LaggingFor time.Duration
 	Problem    string
@@ -99,6 +101,8 @@ func Decide(o Observation) Decision {
 		return Decision{DeleteDeployment: true, RequeueAfter: time.Second}
 	case !o.HasAgentImage:
 		return o.report(v1alpha1.ReasonArchiverNotReady, "the agent image is not configured: start the operator with --agent-image")
+	case !o.Unencrypted.IsZero():
+		return o.report(v1alpha1.ReasonArchiverNotReady, "changes are not being archived: "+o.Unencrypted.Message)
 	case !o.Deployment.Exists:
 		return Decision{ApplyDeployment: true, RequeueAfter: GracePeriod}
 	}

@@ -338,7 +338,7 @@ func spec(cluster *v1alpha1.EtcdCluster, built resources.Cluster, members []stri
 	return state.Spec{
 		Size: size, Restore: built.Lifecycle().StoppedFor(), PinnedFor: built.Lifecycle().PinnedFor(),
 		Bootstrap: built.Lifecycle().BootstrapBackup(), Version: built.Spec.Version, FinalVersion: cluster.Spec.Version,
-		Image:      built.Spec.Image,
+		Image: built.Spec.Image, RequiresBootstrap: built.Lifecycle().RequiresBootstrap(),
 		MemberHash: built.MemberHash(), RestartHash: built.RestartHash(), StorageHash: built.StorageHash(),
 		SnapshotCount: built.Settings().SnapshotCount(),
 		Replace:       named(built, v1alpha1.AnnotationReplaceMembers), WrongData: named(built, v1alpha1.AnnotationWrongData),

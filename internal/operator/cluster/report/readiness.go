@@ -56,7 +56,7 @@ func stalls(v *state.View, degraded reporting.Condition, needsUser bool, degrade
 
 // awaitsDecision reports whether a new cluster has found earlier data, which only the user can decide about.
 func awaitsDecision(v *state.View, degraded reporting.Condition) bool {
-	volumes := degraded.Reason == v1alpha1.ReasonDataVolumesExist && len(v.EarlierVolumes) > 0
+	volumes := degraded.Reason == v1alpha1.ReasonDataVolumesExist && (len(v.EarlierVolumes) > 0 || v.RejectsEarlierData())
 	return v.ClusterID == "" && (volumes || degraded.Reason == v1alpha1.ReasonEarlierDataFound)
 }
 

@@ -27,6 +27,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		ObservedGeneration: v.Cluster.Generation,
 		ClusterID:          v.ClusterID,
 		BootstrapMembers:   old.BootstrapMembers,
+		EncryptsBackups:    old.EncryptsBackups,
 		Endpoints:          v.Cluster.Spec.Endpoints,
 		Selector:           v.Cluster.Spec.Selector,
 		AmbientMesh:        v.Cluster.Spec.AmbientMesh,
@@ -69,6 +70,10 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	progress.Message += defragmentationNotice(progress, r.Members) + waitingRequests(v, p, degradation.Status == reporting.True)
 	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
 	r.SetCondition(availability, old, v.Now)
+	if r.FirstAvailableAt = old.FirstAvailableAt; r.FirstAvailableAt == nil && availability.Status == reporting.True {
+		since, _ := r.Condition(v1alpha1.ConditionAvailable)
+		r.FirstAvailableAt = &since.LastTransitionTime
+	}
 	r.SetCondition(progress, old, v.Now)
 	r.SetCondition(degradation, old, v.Now)
 	if len(v.Planes) > 0 {

@@ -14,7 +14,7 @@ const bootstrapRetry = 5 * time.Second
 
 // Bootstrap is the state of a cluster that has spec.bootstrap, no data yet, and is neither stopped nor being deleted.
 type Bootstrap struct {
-	// HasVolumes reports whether an earlier cluster of this name has left data, which is then used instead.
+	// HasVolumes reports whether an earlier cluster of this name has left data, which the cluster controller uses or reports.
 	HasVolumes bool
 	// WantsMirror reports whether the spec requests a mirror, and MirrorAnnotated whether the annotation that keeps clients away is set.
 	WantsMirror, MirrorAnnotated bool

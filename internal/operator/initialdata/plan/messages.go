@@ -44,7 +44,6 @@ func describeSource(data v1alpha1.StoredData, created time.Time) reporting.Condi
 
 // describeRunning returns the condition of a cluster that has its data. It is zero if there is nothing to report.
 func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Condition {
-	const unused = "The cluster runs on the PVCs of an earlier EtcdCluster, so spec.bootstrap was not used"
 	switch {
 	case len(earlier) > 0:
 		lines := []string{"The store has data of an earlier cluster that this one does not continue"}
@@ -58,12 +57,7 @@ func (o Observation) describeRunning(earlier []v1alpha1.StoredData) reporting.Co
 			}
 			lines = append(lines, "If cluster "+data.UID+" is not wanted, run: "+o.commands().Dismiss(data.UID))
 		}
-		if o.BootstrapUnused {
-			lines = append(lines, unused)
-		}
 		return condition(reporting.False, v1alpha1.ReasonEarlierDataFound, strings.Join(lines, "\n"))
-	case o.BootstrapUnused:
-		return condition(reporting.True, v1alpha1.ReasonBootstrapNotUsed, unused+". Remove it, or restore its backup: see "+kubectl.Help("restore"))
 	case o.Recorded.Source != nil:
 		return describeSource(*o.Recorded.Source, o.Created)
 	case o.Hash == "":

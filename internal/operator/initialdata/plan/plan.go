@@ -49,11 +49,9 @@ type Observation struct {
 	Failure      string
 	HasSecondary bool
 	// Timeline identifies what the Job records, and Unrecorded reports that the store still has replaced data as current.
-	Timeline   string
-	Unrecorded bool
-	// BootstrapUnused reports that existing PVCs took precedence over spec.bootstrap.
-	BootstrapUnused bool
-	FlushInterval   time.Duration
+	Timeline      string
+	Unrecorded    bool
+	FlushInterval time.Duration
 	// MustNoticeCopies reports that a recovery is automatic, and that no archive shows the cluster to be alive. Until it has
 	// checked the store, a copy of it passes for its successor.
 	MustNoticeCopies bool
