@@ -7,6 +7,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
@@ -20,6 +25,9 @@ import (
 // just started do not resolve yet. A member that is stopping is left alone: etcd waits for open streams, ours too, for
 // seconds before it stops. One that was to have stopped is asked again: without its kubelet its etcd may serve on.
 func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoint {
+	if awaitsNextMember(c, held.Objects, r.Now()) {
+		return nil
+	}
 	var reachable []etcd.Endpoint
 	credentials := r.tls(c).Credentials(c, held.planes)
 	for i := range held.Pods {
@@ -44,6 +52,17 @@ func (r *Reader) endpoints(c resources.Cluster, held inKubernetes) []etcd.Endpoi
 	}
 	slices.SortFunc(reachable, func(a, b etcd.Endpoint) int { return strings.Compare(a.Member, b.Member) })
 	return reachable
+}
+
+// awaitsNextMember reports whether stopped members are being started one at a time, and too few have a pod for a quorum.
+// Those do not respond yet, and waiting for their timeouts would delay the next member by seconds.
+func awaitsNextMember(c resources.Cluster, held inventory.Objects, now time.Time) bool {
+	const justStarted = 10 * time.Second
+	stopped := slices.ContainsFunc(held.Workloads, func(w appsv1.StatefulSet) bool { return ptr.Deref(w.Spec.Replicas, 1) == 0 })
+	mayRespond := slices.ContainsFunc(held.Pods, func(pod corev1.Pod) bool {
+		return inventory.ObservePod(&pod).Ready || now.Sub(pod.CreationTimestamp.Time).Abs() >= justStarted
+	})
+	return stopped && !mayRespond && len(held.Pods) < state.Quorum(len(lastReport(c.EtcdCluster).Members))
 }
 
 // authAddress is the address of the member that is asked for users and roles: a voter that serves, and a follower if there is one, since
