@@ -77,7 +77,7 @@ func survive(kind task.Kind, do func() (task.Result, error)) (done task.Result, 
 func (a Agent) do(ctx context.Context, t task.Task) (task.Result, error) {
 	switch t.Kind {
 	case task.RollBack:
-		return task.Result{}, a.rollBack(ctx, t)
+		return a.rollBack(ctx, t)
 	case task.Confirm:
 		return task.Result{}, snapshot.Confirm(a.target(t))
 	case task.RestoreKeys, task.UndoKeys:

@@ -69,7 +69,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 }
 
 // checkBase reads the backup through, and refuses protected data if refuseAuth is set.
-func (r restoreSource) checkBase(ctx context.Context, refuseAuth bool) error {
+func (r *restoreSource) checkBase(ctx context.Context, refuseAuth bool) error {
 	var auth snapshot.AuthDetector
 	if err := snapshot.Read(ctx, r.store, r.base, r.identities, &auth); err != nil {
 		return err
@@ -101,14 +101,14 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if dataTime = from.time(); from.since != nil {
-			// etcd would take all that was written since the base, and not be able to write any more if that is more than its quota.
-			from.since.WithoutHistory = true
 			baseName = from.base.Name
-			target.Prepare = func(ctx context.Context, database string) error {
-				from.baseIsGood = true
-				_, err := archive.Replay(ctx, from.store, *from.since, from.identities, database)
-				return err
+		}
+		target.Prepare = func(ctx context.Context, database string) error {
+			currentUntil, err := from.replay(ctx, database)
+			if age := t.Restore.Age(currentUntil); err == nil && age > 0 {
+				return target.ExpireLeases(database, age)
 			}
+			return err
 		}
 		if earlier, frozen, err = target.EarlierRevision(task.FreezeMark(t.Restore.ID)); err != nil {
 			log.Print("etcd-agent: a rollback of this member cannot bump its revision: ", err)
@@ -142,24 +142,37 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	if frozen {
 		filled.Earlier = earlier
 	}
-	return task.Result{Filled: filled}, nil
+	filled.ExpiredLeases, err = target.ExpiredLeases()
+	return task.Result{Filled: filled}, err
+}
+
+// replay adds the archived changes, if any, to the database of the base. It returns until when the result was current.
+func (r *restoreSource) replay(ctx context.Context, database string) (time.Time, error) {
+	if r.since == nil {
+		return r.time(), nil
+	}
+	// With all history since the base, the database could exceed its quota.
+	r.baseIsGood, r.since.WithoutHistory = true, true
+	replayed, err := archive.Replay(ctx, r.store, *r.since, r.identities, database)
+	if !replayed.Next.IsZero() && replayed.Next.Before(r.time()) {
+		return replayed.Next, err
+	}
+	return r.time(), err
 }
 
 // rollBack gives a volume back what it had, at a later revision if clients have seen later ones since.
-func (a Agent) rollBack(ctx context.Context, t task.Task) error {
+func (a Agent) rollBack(ctx context.Context, t task.Task) (task.Result, error) {
 	target := a.target(t)
 	if err := snapshot.RollBack(ctx, target); err != nil {
-		return err
+		return task.Result{}, err
 	}
-	err := cmp.Or(snapshot.RaiseAuthRevision(target), survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex))
+	expired, err := snapshot.Advance(target, t.Restore.Age(t.Restore.StoppedAt))
+	err = cmp.Or(err, survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex))
 	if errors.Is(err, snapshot.ErrUnknownVersion) && target.RaiseTo == 0 {
-		log.Print("etcd-agent: rolled back without raising the raft index and the auth revision: ", err) // An error would keep the cluster stopped.
-		return nil
+		log.Print("etcd-agent: rolled back without changing the previous data: ", err) // An error would keep the cluster stopped.
+		err = nil
 	}
-	if err != nil || target.RaiseTo == 0 {
-		return err
-	}
-	return snapshot.RaiseRevision(target)
+	return task.Result{Filled: &task.Filled{ExpiredLeases: expired}}, err
 }
 
 // restoreSource is what a restore reads: a backup, and what was archived since if that is added to it.
@@ -173,7 +186,7 @@ type restoreSource struct {
 }
 
 // time is when the data was backed up or archived.
-func (r restoreSource) time() time.Time {
+func (r *restoreSource) time() time.Time {
 	if r.since == nil {
 		return r.base.Begun
 	}
@@ -181,7 +194,7 @@ func (r restoreSource) time() time.Time {
 }
 
 // size is how much that is.
-func (r restoreSource) size() int64 {
+func (r *restoreSource) size() int64 {
 	if r.since == nil {
 		return r.base.Stored.Size
 	}

@@ -20,6 +20,10 @@ type Restore struct {
 	FreeSpace int64 `json:"freeSpace,omitempty"`
 	// Auth is what happens to authentication in the data.
 	Auth Auth `json:"auth,omitzero"`
+	// ExpireLeasesAt, if set, is when the age of the data is measured, see [Filled.ExpiredLeases]. In a rollback, the data is
+	// from StoppedAt.
+	ExpireLeasesAt time.Time `json:"expireLeasesAt,omitzero"`
+	StoppedAt      time.Time `json:"stoppedAt,omitzero"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`
@@ -39,6 +43,14 @@ type Restore struct {
 	AcceptDamage bool `json:"acceptDamage,omitempty"`
 	// Expected is what the cluster is to have.
 	Expected *Content `json:"expected,omitempty"`
+}
+
+// Age returns the age of data from a point in time, or 0 if all leases are to be kept.
+func (r Restore) Age(since time.Time) time.Duration {
+	if r.ExpireLeasesAt.IsZero() {
+		return 0
+	}
+	return r.ExpireLeasesAt.Sub(since)
 }
 
 // Auth is what a restore or a rollback does to authentication in the data. The zero value changes nothing.

@@ -77,6 +77,8 @@ type Filled struct {
 	Base string `json:"base,omitempty"`
 	// Time is when the data was backed up or archived.
 	Time time.Time `json:"time,omitzero"`
+	// ExpiredLeases is how many leases were revoked, because their TTL is shorter than the age of the data.
+	ExpiredLeases int64 `json:"expiredLeases,omitempty"`
 	// Size is the size of the restored database in bytes. It may differ between members.
 	Size int64 `json:"size,omitempty"`
 	// AuthDisabled reports that the data required authentication, and the agent turned that off. An agent that finds the volume restored omits it.

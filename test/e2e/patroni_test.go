@@ -6,6 +6,7 @@ import (
 	"os"
 	"regexp"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -15,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
@@ -45,7 +47,7 @@ func startPatroni(k *live.Kubernetes, cluster *v1alpha1.EtcdCluster) *live.Patro
 }
 
 var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
-	It("keeps its primary through a rolling update and a replacement, and recovers after a restore", localOnly, longest, func() {
+	It("keeps its primary through a rolling update, a replacement, a restore and a recovery", localOnly, longest, func() {
 		k := live.Connect(GinkgoTB())
 		k.RequirePatroni()
 		b := backups{k, k.StartObjectStore(resource.MustParse("128Mi"))}
@@ -53,6 +55,7 @@ var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
 		started := patroni.WaitPrimary(patience)
 		k.MustBackUp("early", "demo", b.store.Bucket("all"), func(s *v1alpha1.EtcdBackupSpec) { s.Verification = v1alpha1.VerifyNever })
 		k.WaitBackup("early", "Complete", "Stored", patience)
+		backedUp := time.Now()
 		settle := func() { k.WaitSettled("demo", 2*patience) }
 
 		By("restarting all members")
@@ -70,14 +73,44 @@ var _ = Describe("Patroni with PostgreSQL", Label("auth"), func() {
 		Expect(patroni.WaitPrimary(patience)).To(Equal(started), "PostgreSQL was restarted")
 		Expect(strings.ToLower(patroni.Log())).NotTo(ContainSubstring("demot"))
 
-		By("restoring a backup")
+		By("switching over, and committing rows that the former primary does not receive")
+		primary := patroni.StartReplica(patience)
+		patroni.SwitchOver(primary, patience)
+		patroni.WaitFor("SELECT status FROM pg_stat_wal_receiver", "streaming", patience)
+		primary.WaitFor("ALTER ROLE replicator NOLOGIN", "", patience)
+		primary.WaitFor("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_replication", "0", patience)
+		primary.WaitFor("CREATE TABLE orders AS SELECT generate_series(1, 20000)", "", patience)
+		staysPrimary := func() {
+			GinkgoHelper()
+			primary.WaitPrimary(2 * patience)
+			primary.WaitFor("SELECT count(*) FROM orders", "20000", patience)
+			_, sinceSwitchover, _ := strings.Cut(patroni.Log(), "no action. I am (pg-0), a secondary")
+			Expect(sinceSwitchover).NotTo(BeEmpty())
+			Expect(sinceSwitchover).NotTo(ContainSubstring("promoted self"), guarantee.Marker+"the lagging replica took the lock")
+		}
+		Eventually(patroni.Log, patience).Should(ContainSubstring("no action. I am (pg-0), a secondary"))
+
+		By("restoring the backup in which the former primary has the lock")
+		const leaseTTL = 30 * time.Second
+		time.Sleep(time.Until(backedUp.Add(leaseTTL)))
 		k.MustCreate(&v1alpha1.EtcdRestore{
 			ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "undo"},
 			Spec: v1alpha1.EtcdRestoreSpec{
 				ClusterRef: v1alpha1.ClusterReference{Name: "demo"}, BackupRef: v1alpha1.BackupReference{Name: "early"}, SafetyBackup: v1alpha1.SafetySkip,
 			},
 		})
-		b.restored("undo")
-		patroni.WaitPrimary(patience)
+		Expect(b.restored("undo").Status.ExpiredLeases).To(BeEquivalentTo(1))
+		staysPrimary()
+
+		By("recovering from a survivor")
+		settle()
+		k.LoseVolumes(func() {}, "demo-1", "demo-2")
+		k.WaitCondition("demo", "Available", "QuorumLost", 2*patience)
+		k.MustCreate(&v1alpha1.EtcdRestore{
+			ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: "recover"},
+			Spec:       v1alpha1.EtcdRestoreSpec{ClusterRef: v1alpha1.ClusterReference{Name: "demo"}, Survivor: &v1alpha1.SurvivorSource{}},
+		})
+		b.restored("recover")
+		staysPrimary()
 	})
 })

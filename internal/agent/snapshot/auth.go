@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"fmt"
-	"time"
 
 	"go.etcd.io/bbolt"
 )
@@ -61,25 +59,4 @@ func raiseAuthRevision(tx *bbolt.Tx, floor, kept uint64) error {
 		return nil
 	}
 	return auth.Put(authRevisionKey, binary.BigEndian.AppendUint64(nil, floor+old&lowBits))
-}
-
-// RaiseAuthRevision invalidates all JWTs in the database of a stopped member, if [Target.Auth] has a revision. As with
-// [RaiseRevision], all members must have been frozen. It can be repeated.
-func RaiseAuthRevision(t Target) error {
-	path := databaseOf(t.Data)
-	if t.Auth.Revision == 0 || !exists(path) {
-		return nil
-	}
-	if err := CheckVersion(path); err != nil {
-		return err
-	}
-	options := &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType}
-	db, err := bbolt.Open(path, 0o600, options)
-	if err == nil {
-		err = errors.Join(db.Update(func(tx *bbolt.Tx) error { return raiseAuthRevision(tx, t.Auth.Revision, 0) }), db.Close())
-	}
-	if err != nil {
-		return fmt.Errorf("raising the auth revision of %s: %w", t.Member, err)
-	}
-	return nil
 }

@@ -22,20 +22,20 @@ func DigestFile(data string) (task.Content, error) {
 	}
 	defer func() { _ = db.Close() }()
 	ReadAround(db)
-	var found task.Content
+	d, last := keyscan.NewDigest(), int64(0)
 	err = db.View(func(tx *bbolt.Tx) error {
-		found, err = digestRows(tx)
+		last, err = currentKeys(tx, d.Add)
 		return err
 	})
 	if err != nil {
 		return task.Content{}, fmt.Errorf("the database %s: %w", path, err)
 	}
-	return found, nil
+	return d.Content(last), nil
 }
 
-// digestRows goes through the rows of the keys. They are in the order of revisions: the first that is met from the end is what became of a key.
-func digestRows(tx *bbolt.Tx) (task.Content, error) {
-	d, last := keyscan.NewDigest(), int64(0)
+// currentKeys visits the current version of each key, and returns the last revision. The rows are in the order of their
+// revisions, so it reads them from the end.
+func currentKeys(tx *bbolt.Tx, visit func(*mvccpb.KeyValue)) (last int64, err error) {
 	var compacted int64
 	if meta := tx.Bucket(metaBucket); meta != nil {
 		compacted = RevisionOf(meta.Get(finishedCompactKey))
@@ -46,10 +46,10 @@ func digestRows(tx *bbolt.Tx) (task.Content, error) {
 	for name, row := rows.Last(); name != nil; name, row = rows.Prev() {
 		// See [RowName].
 		if len(name) < 17 {
-			return task.Content{}, fmt.Errorf("its row %x is not a revision", name)
+			return 0, fmt.Errorf("its row %x is not a revision", name)
 		}
 		if err := ReadRow(row, &kv); err != nil {
-			return task.Content{}, fmt.Errorf("its row %x is not a key: %w", name, err)
+			return 0, fmt.Errorf("its row %x is not a key: %w", name, err)
 		}
 		revision, deleted := RevisionOf(name), len(name) > 17
 		last = max(last, revision)
@@ -63,8 +63,8 @@ func digestRows(tx *bbolt.Tx) (task.Content, error) {
 		}
 		// By a row without a key etcdutl raises the revision.
 		if !deleted && len(kv.Key) > 0 {
-			d.Add(&kv)
+			visit(&kv)
 		}
 	}
-	return d.Content(last), nil
+	return last, nil
 }

@@ -51,7 +51,8 @@ func TestFreeze_MajorityCanBumpItsRevision(t *testing.T) {
 					t.Fatalf("%s stopped at revision %d, frozen: %v; the last write is %d", all[n].Member, revision, frozen, put.Header.Revision)
 				}
 				if all[n].RaiseTo = bumped; frozen {
-					must(snapshot.RaiseRevision(all[n]))
+					_, err := snapshot.Advance(all[n], 0)
+					must(err)
 				}
 			}
 			back := startFilled(t, minor, all[:2])

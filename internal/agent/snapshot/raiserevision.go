@@ -3,7 +3,7 @@ package snapshot
 import (
 	"errors"
 	"fmt"
-	"io/fs"
+	"io"
 	"os"
 	"path/filepath"
 	"time"
@@ -21,37 +21,53 @@ var (
 	finishedCompactKey  = []byte("finishedCompactRev")
 )
 
-// RaiseRevision has a member go on at a later revision than it has, and marks all before as compacted, so that clients that watch from an earlier
-// one are told to begin anew. It changes the member's own database as "etcdutl snapshot restore" changes a copy with --bump-revision and
-// --mark-compacted. All members must have the same keys by then (see [Target.EarlierRevision]), or their revisions would differ for good. It can be
-// repeated.
-func RaiseRevision(t Target) error {
+// Advance changes the database of a stopped member after a rollback, as a restore changes a backup: it revokes the leases that
+// are shorter than its age, and raises its revision and its auth revision. It returns the number of those leases.
+//
+// All members must have been frozen with the same keys (see [Target.EarlierRevision]), or they would diverge. It can be repeated.
+func Advance(t Target, age time.Duration) (expired int64, err error) {
 	path := databaseOf(t.Data)
-	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
-		return nil // The member had nothing.
+	if t.RaiseTo == 0 && t.Auth.Revision == 0 && age <= 0 || !exists(path) {
+		return 0, nil
 	}
 	if err := CheckVersion(path); err != nil {
-		return err
+		return 0, err
 	}
-	// Unlike what is prepared, this database is the only one that the member has: each change is on the disk before the next.
+	preload(path)
+	// This is the member's only database, so the change is on the disk when it is committed.
 	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, NoFreelistSync: true, FreelistType: bbolt.FreelistMapType})
 	if err != nil {
-		return fmt.Errorf("the database %s cannot be changed: %w; stop etcd of %s first", path, err, t.Member)
+		return 0, fmt.Errorf("the database %s cannot be changed: %w; stop etcd of %s first", path, err, t.Member)
 	}
-	err = db.Update(func(tx *bbolt.Tx) error {
-		last, err := LastRevision(tx)
-		if err != nil || last >= t.RaiseTo {
-			return err
-		}
-		if err := tx.Bucket(KeyBucket).Put(RowName(t.RaiseTo, 0, false), nil); err != nil {
-			return err
-		}
-		return MarkCompacted(tx, t.RaiseTo)
+	err = db.Update(func(tx *bbolt.Tx) (err error) {
+		expired, err = expireLeases(tx, age)
+		return errors.Join(err, raiseAuthRevision(tx, t.Auth.Revision, 0), raiseRevision(tx, t.RaiseTo))
 	})
 	if err = errors.Join(err, db.Close()); err != nil {
-		return fmt.Errorf("raising the revision of %s to %d: %w", t.Member, t.RaiseTo, err)
+		return 0, fmt.Errorf("advancing the previous data of %s: %w", t.Member, err)
 	}
-	return nil
+	return expired, nil
+}
+
+// preload reads a file into the page cache. To open a database for writing, bbolt visits all its pages without readahead.
+func preload(path string) {
+	if file, err := os.Open(path); err == nil { // bbolt reports errors.
+		_, _ = io.Copy(io.Discard, file)
+		_ = file.Close()
+	}
+}
+
+// raiseRevision does what "etcdutl snapshot restore" does with --bump-revision and --mark-compacted, so that clients that
+// watch from an earlier revision relist.
+func raiseRevision(tx *bbolt.Tx, revision int64) error {
+	last, err := LastRevision(tx)
+	if err != nil || last >= revision {
+		return err
+	}
+	if err := tx.Bucket(KeyBucket).Put(RowName(revision, 0, false), nil); err != nil {
+		return err
+	}
+	return MarkCompacted(tx, revision)
 }
 
 // MarkCompacted has etcd compact a database at a revision when it starts.
@@ -65,7 +81,7 @@ func MarkCompacted(tx *bbolt.Tx, revision int64) error {
 
 // EarlierRevision is the last revision of what a member had before its volume was given other data, or is to be; 0 if it had nothing. Frozen is
 // whether that can be raised if it is given back: its cluster had an alarm for the given mark by then, after which etcd changes no key, and
-// the member has a snapshot. Without one a member that joins later would be given the log from its beginning, of which [RaiseRevision] knows nothing,
+// the member has a snapshot. Without one a member that joins later would be given the log from its beginning, of which [Advance] knows nothing,
 // and would count on from lower revisions than all others.
 func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err error) {
 	// A damaged database must not stop the restore that is to replace it.

@@ -40,6 +40,10 @@ func TestRollBackRaisesRevision(t *testing.T) {
 			members := startFilled(t, minor, all)
 			members[0].live(t, rand.New(rand.NewPCG(33, 34)), 100)
 			want := members[0].values(t)
+			lock, err := members[0].Grant(t.Context(), 600)
+			must(err)
+			_, err = members[0].Put(t.Context(), "lock", "holder", clientv3.WithLease(lock.ID))
+			must(err)
 
 			// Clients go on until the end.
 			const mark = 0x1234567
@@ -103,7 +107,8 @@ func TestRollBackRaisesRevision(t *testing.T) {
 				all[n].RaiseTo = raised + 1_000_000
 				must(snapshot.RollBack(t.Context(), all[n]))
 				for range 2 {
-					must(snapshot.RaiseRevision(all[n]))
+					_, err := snapshot.Advance(all[n], 601*time.Second)
+					must(err)
 				}
 			}
 			back := startFilled(t, minor, all)
@@ -119,6 +124,9 @@ func TestRollBackRaisesRevision(t *testing.T) {
 				}
 				if _, err := m.Delete(t.Context(), "nothing"); err != nil {
 					t.Error(err)
+				}
+				if left, err := m.TimeToLive(t.Context(), lock.ID); err != nil || left.TTL != -1 {
+					t.Errorf("the expired lease has %v: %v", left, err)
 				}
 				hash, err := m.HashKV(t.Context(), m.Endpoint, raised+1_000_000)
 				if err != nil {
@@ -149,7 +157,7 @@ func TestNothingToRaise(t *testing.T) {
 	if earlier, frozen, err := target.EarlierRevision(1); earlier != 0 || frozen || err != nil {
 		t.Errorf("%d, %v, %v", earlier, frozen, err)
 	}
-	if err := snapshot.RaiseRevision(target); err != nil {
+	if _, err := snapshot.Advance(target, time.Hour); err != nil {
 		t.Error(err)
 	}
 }

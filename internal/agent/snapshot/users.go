@@ -59,7 +59,7 @@ func deleteUsersAndRoles(database string, removed task.Declared) (err error) {
 	if len(removed.Users)+len(removed.Roles) == 0 {
 		return nil
 	}
-	db, err := OpenDatabase(database)
+	db, err := OpenSnapshot(database)
 	if err != nil {
 		return err
 	}

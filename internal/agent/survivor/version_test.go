@@ -19,12 +19,15 @@ func TestUnknownVersion_IsRefusedBeforeAnyWrite(t *testing.T) {
 		path := filepath.Join(data, "member", "snap", "db")
 		before := writeDatabase(t, path, marker)
 		for name, write := range map[string]func() error{
-			"RaiseIndex":    func() error { return RaiseIndex(data, "", 1000) },
-			"RaiseRevision": func() error { return snapshot.RaiseRevision(snapshot.Target{Data: data, RaiseTo: 1000}) },
-			"Inspect":       func() error { _, err := Inspect(data, ""); return err },
-			"OpenDatabase":  func() error { _, err := snapshot.OpenDatabase(path); return err },
-			"OpenSnapshot":  func() error { _, err := snapshot.OpenSnapshot(path); return err },
-			"MakeData":      func() error { return snapshot.MakeData(t.Context(), "false", path, t.TempDir()) },
+			"RaiseIndex": func() error { return RaiseIndex(data, "", 1000) },
+			"Advance": func() error {
+				_, err := snapshot.Advance(snapshot.Target{Data: data, RaiseTo: 1000}, 0)
+				return err
+			},
+			"Inspect":      func() error { _, err := Inspect(data, ""); return err },
+			"OpenDatabase": func() error { _, err := snapshot.OpenDatabase(path); return err },
+			"OpenSnapshot": func() error { _, err := snapshot.OpenSnapshot(path); return err },
+			"MakeData":     func() error { return snapshot.MakeData(t.Context(), "false", path, t.TempDir()) },
 		} {
 			err := write()
 			if after, _ := os.ReadFile(path); !errors.Is(err, snapshot.ErrUnknownVersion) || !bytes.Equal(before, after) {

@@ -64,6 +64,8 @@ type State struct {
 	// secrets are those of others that were read, by name, and versions those of all that were.
 	secrets  map[string]*corev1.Secret
 	versions []string
+	// clusterID identifies the data that the proofs are about.
+	clusterID string
 	// generation is that of the EtcdCluster, readAt when the Secrets were read, and askedAt when etcd was last asked.
 	generation      int64
 	readAt, askedAt time.Time
@@ -101,7 +103,8 @@ func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorde
 		}
 		return a, nil
 	}
-	before, looked := r.Memory.last, r.Memory.last != nil
+	a.clusterID = recorded.ClusterID
+	before, looked := r.Memory.last, r.Memory.last != nil && r.Memory.last.clusterID == a.clusterID
 	if looked && before.generation == a.generation && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
 		return before, nil
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
@@ -271,6 +272,10 @@ func TestAProvenPasswordIsNotTriedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	look(map[string]state.Proof{"root": state.ProofRefused})
+	// Restored data can have other passwords at the same revision.
+	s.Cluster.Annotations = map[string]string{naming.AnnotationRestoredClusterID: "c1"}
+	s.Cluster.Status.ClusterID = "c0"
+	look(nil)
 }
 
 func TestPasswordNewline_IsReportedAndKept(t *testing.T) {

@@ -73,12 +73,21 @@ func TestAScheduleIsLookedAtNowAndThen(t *testing.T) {
 
 // Retention keeps the backup whose data a restore has given the cluster, until there is one of what it has written since: nothing else has the latest of it.
 func TestARestoredBackupIsKept(t *testing.T) {
-	for now, want := range map[string][]string{"restored": {"demo-2"}, "another": {"demo-1", "demo-2"}} {
+	for now, want := range map[string][]string{
+		"restored": {"demo-2"}, "another": {"demo-1", "demo-2"},
+		// A restore of demo-1 waits for this reason.
+		v1alpha1.ReasonWaiting: {"demo-2"}, v1alpha1.ReasonAwaitingApproval: {"demo-1", "demo-2"},
+	} {
 		cluster := controllertest.Demo()
 		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
 		cluster.Status.ClusterID = now
 		cluster.Annotations = map[string]string{naming.AnnotationOrigin: `{"clusterIDs":["restored"],"backup":"demo-1","path":"default/demo/1/demo-1"}`}
 		objects := []client.Object{cluster}
+		if now == v1alpha1.ReasonWaiting || now == v1alpha1.ReasonAwaitingApproval {
+			restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo", UID: "r1"}}
+			restore.Spec.BackupRef.Name, restore.Status.Conditions = "demo-1", []metav1.Condition{{Type: "Complete", Reason: now}}
+			objects = append(objects, restore)
+		}
 		for day := 1; day <= 3; day++ {
 			name, at := fmt.Sprint("demo-", day), controllertest.Noon.AddDate(0, 0, day-4)
 			backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{

@@ -7,7 +7,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
 
 // Use is an operation in progress that needs a backup. Neither the retention nor a user may delete that backup.
@@ -60,5 +59,5 @@ func Uses(clusters []v1alpha1.EtcdCluster, restores []v1alpha1.EtcdRestore, back
 
 // ReadsBackups reports whether a restore is in progress, or will start without an approval.
 func ReadsBackups(r *v1alpha1.EtcdRestore) bool {
-	return !r.Status.Phase.Finished() && !restoreplan.AwaitsApproval(r)
+	return !r.Status.Phase.Finished() && !lifecycle.AwaitsApproval(r)
 }

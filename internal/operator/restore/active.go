@@ -136,7 +136,7 @@ func (r *Reader) RestoresInto(ctx context.Context, cluster *v1alpha1.EtcdCluster
 	seen := state.Restores{Known: true}
 	for i := range made {
 		restore := &made[i]
-		if restore.Spec.Keys != nil || restoreplan.AwaitsApproval(restore) {
+		if restore.Spec.Keys != nil || lifecycle.AwaitsApproval(restore) {
 			continue
 		}
 		said := restoreplan.Report(restore.Status)

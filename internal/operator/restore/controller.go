@@ -6,11 +6,15 @@ import (
 	"context"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -52,9 +56,6 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		metrics.ForgetRestore(name.Namespace, name.Name)
 		return &reconcile.Result{}, nil
 	}
-	if result, err := r.holdRepeat(ctx, restore); result != nil || err != nil {
-		return result, err
-	}
 	plan := r.planWhole
 	if restore.Spec.Keys != nil {
 		plan = r.planKeys
@@ -63,19 +64,14 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if err != nil {
 		return nil, err
 	}
-	status, _ := result.Status.(*v1alpha1.EtcdRestoreStatus)        // Both plans return one.
-	if status.StartedAt != nil && restore.Status.StartedAt == nil { // The plan has read a later state of the cluster.
-		if held, err := r.holdRepeat(ctx, restore); held != nil || err != nil {
-			return held, err
-		}
-	}
-	result.Steps = slices.Insert(result.Steps, 0, r.recordStart(restore, status))
+	status, _ := result.Status.(*v1alpha1.EtcdRestoreStatus) // Both plans return one.
+	result.Steps = slices.Insert(result.Steps, 0, r.recordName(restore, status))
 	return result, nil
 }
 
 func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
 	keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
-	keyRestores.Progress = r.Reader.Progress
+	keyRestores.Progress, keyRestores.Request = r.Reader.Progress, r.Reader.Request
 	return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), refusal)
 }
 
@@ -115,12 +111,18 @@ func hasLostNote(restore *v1alpha1.EtcdRestore, object client.Object) bool {
 	return is && Target{EtcdRestore: restore, Cluster: resources.Cluster{EtcdCluster: cluster}}.LacksOrigin()
 }
 
+// isStopping reports whether a pod is terminating, or a StatefulSet is scaled to zero.
+func isStopping(object client.Object) bool {
+	set, is := object.(*appsv1.StatefulSet)
+	return object.GetDeletionTimestamp() != nil || is && ptr.Deref(set.Spec.Replicas, 1) == 0
+}
+
 // Watch implements [reconcile.Controller].
 func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	// waiting finds the restores that are not over and wait for an object.
-	waiting := func(by kube.Index) handler.EventHandler {
+	waiting := func(by kube.Index, name func(client.Object) string) handler.EventHandler {
 		return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, object client.Object) (requests []ctrl.Request) {
-			all, _ := kube.Restores(ctx, from.Reader, object.GetNamespace(), by, object.GetName()) // Each restore is also requeued.
+			all, _ := kube.Restores(ctx, from.Reader, object.GetNamespace(), by, name(object)) // Each restore is also requeued.
 			for i := range all {
 				if restore := &all[i]; !restore.Status.Phase.Finished() || hasLostNote(restore, object) {
 					requests = append(requests, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(restore)})
@@ -129,9 +131,13 @@ func (*Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 			return requests
 		})
 	}
+	clusterOf := func(object client.Object) string { return object.GetLabels()[v1alpha1.LabelCluster] }
+	stopping := builder.WithPredicates(predicate.NewPredicateFuncs(isStopping))
 	b.For(&v1alpha1.EtcdRestore{}, builder.WithPredicates(reconcile.FinalizerChanges())).
 		Owns(&batchv1.Job{}).
 		WatchesRawSource(jobs.AgentsEnd(from)).
-		Watches(&v1alpha1.EtcdCluster{}, waiting(kube.RestoresByCluster)).
-		Watches(&v1alpha1.EtcdBackup{}, waiting(kube.RestoresByBackup))
+		Watches(&v1alpha1.EtcdCluster{}, waiting(kube.RestoresByCluster, client.Object.GetName)).
+		Watches(&corev1.Pod{}, waiting(kube.RestoresByCluster, clusterOf), stopping).
+		Watches(&appsv1.StatefulSet{}, waiting(kube.RestoresByCluster, clusterOf), stopping).
+		Watches(&v1alpha1.EtcdBackup{}, waiting(kube.RestoresByBackup, client.Object.GetName))
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -111,6 +112,10 @@ func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) err
 		notes[v1alpha1.AnnotationRestore] = o.Target.Name
 		return o.Target.PinnedSpec().Note(notes)
 	}
+	pods, err := memberPods(ctx, w.Live, o.Target.Cluster)
+	if err != nil {
+		return err
+	}
 	if freeze {
 		// If the API server refuses to have the cluster held, as for a policy, it does so at each try. Clients are not to be cut off for that. A webhook may know no
 		// trials, which is a bad request.
@@ -121,11 +126,28 @@ func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) err
 			log.FromContext(ctx).Info("members may stop at different revisions, so a rollback cannot bump the revision", "why", err.Error())
 		}
 	}
-	err := w.annotateCluster(ctx, o, hold)
-	if err != nil && freeze {
+	switch err = w.annotateCluster(ctx, o, hold); {
+	case err != nil && freeze:
 		err = errors.Join(err, etcd.Unfreeze(context.WithoutCancel(ctx), o.Endpoints, mark))
+	case err == nil && !o.Cluster.Paused:
+		w.stopQuickly(ctx, pods)
 	}
 	return err
+}
+
+// stopQuickly deletes the pods of a cluster that is being stopped, with the shortest grace period that is no force deletion.
+// A graceful shutdown only helps clients while other members serve, and takes up to nine seconds when all stop at once. This has
+// to precede the StatefulSets' deletion, because a kubelet does not shorten a termination that it has begun.
+func (w *Executor) stopQuickly(ctx context.Context, pods []corev1.Pod) {
+	var deletions together.Group
+	for i := range pods {
+		deletions.Go(func() {
+			if err := w.DeleteExactly(ctx, "pod", &pods[i], pods[i].UID, client.GracePeriodSeconds(1)); err != nil {
+				log.FromContext(ctx).Info("a member stops with its usual grace period", "why", err.Error())
+			}
+		})
+	}
+	deletions.Wait()
 }
 
 // annotateCluster changes the annotations of the EtcdCluster, unless it has changed since it was observed.

@@ -375,3 +375,15 @@ func TestFailedStepsOfRestores(t *testing.T) {
 func setJob(o restorectrl.Observed, key restoreplan.AgentKey, uid types.UID) {
 	o.Agents[key] = reporting.Job{Namespace: o.Target.Namespace, Name: restoreplan.JobName(o.Target.Name, key), UID: uid}
 }
+
+func TestStopCluster_DeletesThePodsUnlessTheClusterIsPaused(t *testing.T) {
+	for _, paused := range []bool{false, true} {
+		pod := executortest.Pod("demo-0")
+		s := executortest.NewServer(t, executortest.Observed().Desired.DeepCopy(), executortest.ARestore(), pod)
+		o := s.ObserveRestore(t)
+		o.Cluster.Paused = paused
+		if err := s.Restore(o, restoreplan.StopCluster{}); err != nil || s.Exists(t, pod) != paused {
+			t.Errorf("paused: %t; wrote %v: %v", paused, s.Writes, err)
+		}
+	}
+}

@@ -75,7 +75,7 @@ func TestKeyRestore_DuringEachOperation(t *testing.T) {
 	for first := range operation.Count {
 		cluster, restores := inProgress(first)
 		reader := readerOf(t, append(restores, cluster)...)
-		keyRestores := keys.Reconciler{Frame: &reconcile.Frame{Reader: reader.Reader}, UnfinishedRestores: reader.UnfinishedRestores}
+		keyRestores := keys.Reconciler{Frame: &reconcile.Frame{Reader: reader.Reader}, UnfinishedRestores: reader.UnfinishedRestores, Request: reader.Request}
 		result, err := keyRestores.Plan(t.Context(), restoreFor(operation.KeyRestore, "keys"), restoreplan.Report{}, new(string))
 		if err != nil {
 			t.Fatal(err)

@@ -90,3 +90,20 @@ func (r Target) NoteOrigin(notes map[string]string) error {
 	notes[naming.AnnotationOrigin] = string(noted)
 	return err
 }
+
+// hasOwnData reports whether the backup or the archive to restore was written by this EtcdCluster, or by its etcd cluster.
+func (r Target) hasOwnData() bool {
+	if r.Backup.EtcdBackup == nil || r.Cluster.EtcdCluster == nil {
+		return false
+	}
+	of, _ := task.AtPath(r.Backup.Path())
+	sameEtcd := r.Backup.Status.ClusterID != "" && r.Backup.Status.ClusterID == r.Status.EarlierClusterID
+	return sameEtcd || of.UID == string(r.Cluster.UID) && !isImport(r.Backup.EtcdBackup)
+}
+
+// keepsLeases reports whether no lease expires. A survivor's data is current, a drill has no clients, and the clients
+// of an imported or mirrored etcd move to the new cluster with their leases.
+func (r Target) keepsLeases(awaitsFirstData bool) bool {
+	mirrors := r.Cluster.EtcdCluster != nil && r.Cluster.Lifecycle().Mirrors()
+	return r.Spec.Survivor != nil || naming.IsDrill(r.EtcdRestore) || mirrors || awaitsFirstData && isImport(r.Backup.EtcdBackup)
+}

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -103,6 +104,11 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 			return Observed{}, err
 		}
 	}
+	var err error
+	if observed.Request, err = r.Request(ctx, restore, built.Cluster, built.Backup.EtcdBackup); err != nil {
+		return Observed{}, err
+	}
+	observed.OwnData, observed.KeepsLeases = built.hasOwnData(), built.keepsLeases(observed.Cluster.AwaitsFirstData)
 	built.Auth = observed.Auth()
 	observed.Target = built
 	if built.Cluster.EtcdCluster != nil {
@@ -118,7 +124,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	for _, member := range observed.Recorded.LeftBehind {
 		delete(built.PeerURLs, member) // It is no member of the new cluster.
 	}
-	err := r.restoreAgents(ctx, restore, &observed)
+	err = r.restoreAgents(ctx, restore, &observed)
 	return observed, err
 }
 
@@ -178,7 +184,7 @@ func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (
 
 // isUnfinished reports whether an EtcdRestore is replacing all data of its cluster, or will do so without further action.
 func isUnfinished(restore *v1alpha1.EtcdRestore) bool {
-	return restore.Spec.Keys == nil && !restore.Status.Phase.Finished() && !restoreplan.AwaitsApproval(restore)
+	return restore.Spec.Keys == nil && !restore.Status.Phase.Finished() && !lifecycle.AwaitsApproval(restore)
 }
 
 // before is whether an EtcdRestore was made before another one. One that is still to be made has no time.

@@ -81,6 +81,7 @@ func TestARestoreIsObserved(t *testing.T) {
 		Places: map[string]restoreplan.Place{},
 		Safety: restoreplan.Safety{Name: "undo-safety"}, Claims: map[string]restoreplan.Claim{}, Agents: map[restoreplan.AgentKey]reporting.Job{},
 	}
+	want.OwnData, want.Request = true, o.Request // Another test has the request.
 	if diff := cmp.Diff(want, o.Observation); diff != "" {
 		t.Error(diff)
 	}
@@ -426,13 +427,15 @@ func TestObserve_SafetyBackup(t *testing.T) {
 		"failed": {func(b *v1alpha1.EtcdBackup) {
 			b.Status.Phase, b.Status.Conditions[0].Status = v1alpha1.BackupPhaseFailed, metav1.ConditionFalse
 		}, restoreplan.Safety{Exists: true, Failed: true, Message: "it is there"}},
-		"not ours":                   {func(b *v1alpha1.EtcdBackup) { b.Annotations = nil }, restoreplan.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
-		"that of an earlier restore": {func(b *v1alpha1.EtcdBackup) { b.Annotations[naming.AnnotationSafetyFor] = "r0" }, restoreplan.Safety{Exists: true, Complete: true, Foreign: true, Message: "it is there"}},
+		"not ours":                   {func(b *v1alpha1.EtcdBackup) { b.Annotations = nil }, restoreplan.Safety{Name: "undo-aee3d30407-safety"}},
+		"that of an earlier restore": {func(b *v1alpha1.EtcdBackup) { b.Annotations[naming.AnnotationSafetyFor] = "r0" }, restoreplan.Safety{Name: "undo-aee3d30407-safety"}},
 	} {
 		safety := readertest.AGoodBackup()
 		safety.Name, safety.Annotations = "undo-safety", map[string]string{naming.AnnotationSafetyFor: "r1"}
 		c.change(safety)
-		c.want.Name = "undo-safety"
+		if c.want.Exists {
+			c.want.Name = "undo-safety"
+		}
 		if got := readertest.BackedUp().Add(safety).Restore(t, readertest.ARestore()).Safety; got != c.want {
 			t.Errorf("%s: %+v", name, got)
 		}
@@ -463,6 +466,69 @@ func TestReadsOfRestoresThatFail(t *testing.T) {
 		restore := readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Status.Members = []string{"demo-0"} })
 		if _, err := s.RestoreReader(t).Observe(context.Background(), restore); !errors.Is(err, readertest.ErrOnFire) || !strings.HasPrefix(err.Error(), name) {
 			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestObserve_OwnDataAndKeptLeases(t *testing.T) {
+	type situation struct {
+		*readertest.Situation
+		backup  *v1alpha1.EtcdBackup
+		restore *v1alpha1.EtcdRestore
+	}
+	imported := func(s situation) { s.backup.Spec.Snapshot = &v1alpha1.SnapshotFile{} }
+	bootstraps := func(s situation) {
+		s.Cluster.Status.ClusterID, s.Cluster.Spec.Bootstrap = "", &v1alpha1.BootstrapSpec{BackupRef: &s.restore.Spec.BackupRef}
+	}
+	foreign := func(s situation) { s.backup.Status.Path = "production/demo/uid-0/nightly" }
+	for name, c := range map[string]struct {
+		changes          []func(situation)
+		own, keepsLeases bool
+	}{
+		"its own backup":    {own: true},
+		"another cluster's": {changes: []func(situation){foreign}},
+		"from before its recreation": {own: true, changes: []func(situation){foreign, func(s situation) {
+			s.backup.Status.ClusterID, s.restore.Status.EarlierClusterID = "c1", "c1"
+		}}},
+		"a file, in place": {changes: []func(situation){imported}},
+		"a clone":          {changes: []func(situation){foreign, bootstraps}},
+		"an import":        {changes: []func(situation){imported, bootstraps}, keepsLeases: true},
+		"a drill": {keepsLeases: true, changes: []func(situation){foreign, bootstraps, func(s situation) {
+			s.restore.Labels = map[string]string{v1alpha1.LabelDrillOf: "production"}
+		}}},
+		"a survivor": {keepsLeases: true, changes: []func(situation){func(s situation) { s.restore.Spec.Survivor = &v1alpha1.SurvivorSource{} }}},
+	} {
+		s := situation{readertest.BackedUp(), readertest.AGoodBackup(), readertest.ARestore()}
+		for _, change := range c.changes {
+			change(s)
+		}
+		if o := s.Add(s.backup).Restore(t, s.restore); o.OwnData != c.own || o.KeepsLeases != c.keepsLeases {
+			t.Errorf("%s: own data: %t, keeps leases: %t", name, o.OwnData, o.KeepsLeases)
+		}
+	}
+}
+
+func TestObserve_WhetherAMemberHasRunWithTheRestoredData(t *testing.T) {
+	for name, c := range map[string]struct {
+		running      bool
+		statusOf, id string
+		neverRan     bool
+	}{
+		"no container has started":           {statusOf: "c2", neverRan: true},
+		"the status is of the previous data": {statusOf: "c1", id: "a", neverRan: true},
+		"a container is running":             {statusOf: "c2", running: true},
+		"a member has responded":             {statusOf: "c2", id: "a"},
+	} {
+		s := readertest.BackedUp().Add(readertest.AGoodBackup())
+		s.Cluster.Annotations = map[string]string{naming.AnnotationRestoredClusterID: "c2"}
+		s.Cluster.Status.ClusterID, s.Cluster.Status.Members[0].ID = c.statusOf, c.id
+		pod := s.Pod("demo-0")
+		if !c.running {
+			pod.Status.ContainerStatuses = nil
+		}
+		o := s.Add(pod).Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Status.Phase = v1alpha1.RestorePhaseStarting }))
+		if o.Cluster.NeverRan != c.neverRan {
+			t.Errorf("%s: got %t", name, o.Cluster.NeverRan)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -141,7 +142,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 		RaiseTo: r.Status.RaisedTo,
 	}}
 	if key.Kind == restoreplan.Check || key.Kind == restoreplan.Fill || key.Kind == restoreplan.RollBack {
-		agent.Task.Restore.Auth = r.Auth
+		agent.Task.Restore.Auth, agent.Task.Restore.ExpireLeasesAt = r.Auth, reporting.TimeOf(r.Status.LeasesExpiredAt)
 	}
 	agent.Task.Cluster = task.Cluster{Namespace: r.Namespace, Name: r.Cluster.Name, UID: string(r.Cluster.UID)}
 	if key.Kind == restoreplan.Compare {
@@ -176,7 +177,9 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 		r.addFillInputs(&agent)
 		agent.Volumes = &jobs.MemberVolumes{Security: agent.Volumes.Security, Affinity: r.sameNodeAffinity(member)}
 		agent.Task.Restore.FreeSpace = r.FreeSpace[member]
-	case restoreplan.Confirm, restoreplan.RollBack, restoreplan.Compare:
+	case restoreplan.RollBack:
+		agent.Task.Restore.StoppedAt = reporting.TimeOf(r.Status.StoppedAt)
+	case restoreplan.Confirm, restoreplan.Compare:
 	}
 	return agent
 }

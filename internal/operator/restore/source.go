@@ -200,7 +200,7 @@ func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) e
 		}
 	}
 	err := r.readSafety(ctx, built, built.SafetyBackup(), &observed.Safety)
-	if observed.Safety.Foreign && built.Status.SafetyBackup == "" && restoreplan.IsApproved(built.EtcdRestore) {
+	if observed.Safety.Foreign {
 		observed.Safety = restoreplan.Safety{} // An earlier EtcdRestore with this name has left that backup.
 		return r.readSafety(ctx, built, built.uniqueName("-safety"), &observed.Safety)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -52,6 +53,7 @@ func (r *Reader) restoredCluster(ctx context.Context, built *Target, observed *O
 			return err
 		}
 	}
+	observed.Cluster.NeverRan = observed.Cluster.NeverRan && observed.Recorded.Phase == v1alpha1.RestorePhaseStarting
 	observed.Cluster.LacksOrigin = built.LacksOrigin()
 	if err := r.beforeStop(ctx, built.Cluster, observed); err != nil {
 		return err
@@ -75,7 +77,8 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 		observed.Cluster.QuorumAnswers = r.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
 	mayRollBack := phase == v1alpha1.RestorePhaseComparing || phase == v1alpha1.RestorePhaseRestored
-	if (stops && !revives || mayRollBack && observed.Recorded.EarlierAuthRevision != 0) && c.Status.Auth != nil {
+	mayRefuseAuth := phase == v1alpha1.RestorePhaseChecking && c.Spec.Security.Auth.Mode == "" && observed.Cluster.Available
+	if stops && !revives || mayRollBack && observed.Recorded.EarlierAuthRevision != 0 || mayRefuseAuth {
 		observed.Cluster.Auth.Revision = etcd.AuthRevision(ctx, r.Endpoints(ctx, r.Reader, c))
 	}
 	noVolumes := observed.Cluster.AwaitsFirstData && phase != v1alpha1.RestorePhaseFilling
@@ -128,8 +131,7 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 			seen.LostSince = available.LastTransitionTime.Time
 		}
 	}
-	seen.Running, err = r.running(ctx, c)
-	seen.Stopped = seen.Running == "" && err == nil
+	err = r.readPods(ctx, c, &seen)
 	return seen, err
 }
 
@@ -176,34 +178,46 @@ func maxFreeSpace(c resources.Cluster, member string, claim *corev1.PersistentVo
 	return max(free, 1)
 }
 
-// running says what there is of members that run, or may. It is empty if it is certain that none does: the controller of the StatefulSets has seen that they are
-// to have no pods, and after that there are none.
-func (r *Reader) running(ctx context.Context, c resources.Cluster) (string, error) {
+// readPods adds whether members run, or may.
+func (r *Reader) readPods(ctx context.Context, c resources.Cluster, seen *restoreplan.Cluster) error {
 	workloads, err := inventory.Workloads(ctx, r.Live, c)
 	if err != nil {
-		return "", err
+		return err
 	}
-	pods, err := inventory.Pods(ctx, r.Live, c)
+	pods, err := memberPods(ctx, r.Live, c)
 	if err != nil {
-		return "", err
+		return err
 	}
+	seen.Running = running(workloads, pods)
+	seen.Stopped = seen.Running == ""
+	responded := c.Status.ClusterID == seen.Restored && slices.ContainsFunc(c.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.ID != "" })
+	seen.NeverRan = !responded && !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return inventory.ObservePod(&pod).Running })
+	return nil
+}
+
+func memberPods(ctx context.Context, from client.Reader, c resources.Cluster) ([]corev1.Pod, error) {
+	pods, err := inventory.Pods(ctx, from, c)
+	return slices.DeleteFunc(pods, func(pod corev1.Pod) bool { return !inventory.IsMemberPod(c, &pod) }), err
+}
+
+// running says what there is of members that run, or may. It is empty if it is certain that none does: the controller of the StatefulSets has seen that they are
+// to have no pods, and after that there are none.
+func running(workloads []appsv1.StatefulSet, pods []corev1.Pod) string {
 	var names []string
 	for i := range pods {
-		if inventory.IsMemberPod(c, &pods[i]) {
-			names = append(names, pods[i].Name)
-		}
+		names = append(names, pods[i].Name)
 	}
 	if len(names) > 0 {
 		slices.Sort(names)
-		return "remaining: " + strings.Join(names, ", "), nil
+		return "remaining: " + strings.Join(names, ", ")
 	}
 	for i := range workloads {
 		w := &workloads[i]
 		if w.Spec.Replicas == nil || *w.Spec.Replicas != 0 || w.Status.ObservedGeneration < w.Generation || w.Status.Replicas != 0 {
-			return fmt.Sprintf("StatefulSet %s may still create a pod", w.Name), nil
+			return fmt.Sprintf("StatefulSet %s may still create a pod", w.Name)
 		}
 	}
-	return "", nil
+	return ""
 }
 
 // claimsToRestore reads the claims of a member.

@@ -45,9 +45,11 @@ func TestRestore_IsNeitherUndoneByAPruneNorRepeatedByASync(t *testing.T) {
 	if err := env.Client.Patch(t.Context(), repeated, client.RawPatch(types.MergePatchType, []byte(strings.TrimSuffix(patch, "'")))); err != nil {
 		t.Fatal(err)
 	}
-	if completed := s.restoreIs("undo", v1alpha1.RestorePhaseCompleted); completed.Status.SafetyBackup == "undo-safety" {
+	safety := s.restoreIs("undo", v1alpha1.RestorePhaseCompleted).Status.SafetyBackup
+	if safety == "undo-safety" {
 		t.Error("it has taken the safety backup of the first restore for its own")
 	}
+	s.restoreIs("undo", v1alpha1.RestorePhaseCompleted, "the safety backup is EtcdBackup "+safety)
 	s.holds("key", "saved")
 
 	s.put("key", "last")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -56,4 +57,90 @@ func TestRestore_RevokesJWTsOnlyAfterAChangeOfUsers(t *testing.T) {
 	token = s.token("app", "the app's")
 	s.changeRestore("changed", v1alpha1.CompleteByRollBack)
 	expect("changed", "RolledBack", rpctypes.ErrAuthOldRevision)
+}
+
+// Both clusters come from one manifest, so their revisions of users and roles are equal.
+func TestRestore_OfAnotherClusterGetsThePasswordsOfTheSecrets(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.operate()
+	store := s.store()
+	s.running(1, chartSecurity)
+	s.secures("authentication is enabled")
+	s.backup("production", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store = &store })
+	s.becomes("production", "Completed", "Complete", metav1.ConditionTrue)
+	production := s.cluster()
+	s.delete(production)
+	s.nothingOf(production)
+
+	s.setPassword("app-password", "staging's")
+	s.running(1, chartSecurity)
+	s.secures("authentication is enabled")
+	if staging := s.cluster().Status.Auth.Revision; staging != production.Status.Auth.Revision {
+		t.Fatalf("the revisions %d and %d differ, so this test shows nothing", staging, production.Status.Auth.Revision)
+	}
+	token := s.token("app", "staging's")
+	s.restore("refresh", "production", skipSafety)
+	s.restoreIs("refresh", "Completed")
+	s.takes("app", "staging's", true)
+	s.takes("app", "the app's", false)
+	if err := s.putWithToken(token); !errors.Is(err, rpctypes.ErrAuthOldRevision) {
+		t.Errorf("a token from before the restore: %v", err)
+	}
+}
+
+// nothingOf waits until a deleted cluster and its PVCs are gone.
+func (s *scene) nothingOf(cluster *v1alpha1.EtcdCluster) {
+	s.Helper()
+	s.gone(cluster.DeepCopy())
+	for _, pvc := range s.claims() {
+		s.gone(&pvc)
+	}
+}
+
+func skipSafety(spec *v1alpha1.EtcdRestoreSpec) { spec.SafetyBackup = v1alpha1.SafetySkip }
+
+func TestRestore_KeepsAuthenticationThatWasEnabledWithoutTheOperator(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	store := s.store()
+	s.running(1, byDefault, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} })
+	s.put("key", "private")
+	root := s.byCertificate("demo-operator-tls")
+	_, added := root.UserAddWithOptions(t.Context(), "root", "", &clientv3.UserAddOptions{NoPassword: true})
+	_, granted := root.UserGrantRole(t.Context(), "root", "root")
+	_, enabled := root.AuthEnable(t.Context())
+	if err := errors.Join(added, granted, enabled); err != nil {
+		t.Fatal(err)
+	}
+	s.backup("own")
+	s.becomes("own", "Completed", "Complete", metav1.ConditionTrue)
+	s.restore("undo", "own", skipSafety)
+	s.restoreIs("undo", "Completed", "1 key")
+	if _, err := s.byCertificate("demo-client-tls").Get(t.Context(), "key"); !errors.Is(err, rpctypes.ErrPermissionDenied) {
+		t.Errorf("a read with a certificate that has no user: %v", err)
+	}
+}
+
+func TestSurvivor_KeepsTokensAndLeases(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.spread(3, chartSecurity)
+	s.secures("authentication is enabled")
+	token := s.token("app", "the app's")
+	s.putLeased("lock", 3600)
+	_, _, lost, _ := s.loseMajority(env.RemoveNode)
+	s.forget(lost)
+	s.restore("recover", "", fromSurvivor)
+	if restore := s.restoreIs("recover", "Completed"); restore.Status.LeasesExpiredAt != nil {
+		t.Errorf("leases expired at %v", restore.Status.LeasesExpiredAt)
+	}
+	s.eventually("the cluster has its members and users", longPatience, s.isAuthOn)
+	s.holds("lock", "holder")
+	if err := s.putWithToken(token); err != nil {
+		t.Errorf("a token from before the recovery: %v", err)
+	}
 }

@@ -21,24 +21,25 @@ const (
 	// Patroni runs in the network namespace of the local cluster's control plane, where Services and the cluster's DNS are reachable.
 	controlPlaneNetwork = "etcd-local-control-plane"
 	clusterResolvConf   = "/var/lib/etcd-operator-local/resolv.conf"
-	postgresPort        = "25432"
+	// The first node has these ports, and the second one the next.
+	postgresPort, apiPort = 25432, 28008
 	// patroniTLSMount is where configurations expect the client certificate.
 	patroniTLSMount = "/etc/etcd-tls"
 	// leaderLogLine is logged after each cycle in which Patroni has renewed its leader lock in etcd.
 	leaderLogLine = "the leader with the lock"
 )
 
-// postgresConfig is the part of Patroni's configuration that has nothing to do with etcd. No other node uses the connect addresses.
+// postgresConfig is the part of Patroni's configuration that has nothing to do with etcd.
 //
 //nolint:dupword // In pg_hba, the first all is the database and the second the user.
 const postgresConfig = `
 scope: pg
-name: pg-0
-restapi: {listen: "127.0.0.1:28008", connect_address: "pg-0.invalid:28008"}
+name: pg-%[4]d
+restapi: {listen: "127.0.0.1:%[5]d", connect_address: "127.0.0.1:%[5]d"}
 bootstrap: {dcs: {}, initdb: [no-sync], pg_hba: ["local all all trust", "host all all 127.0.0.1/32 trust", "host replication all 127.0.0.1/32 trust"]}
 postgresql:
-  listen: 127.0.0.1:%[3]s
-  connect_address: pg-0.invalid:%[3]s
+  listen: 127.0.0.1:%[3]d
+  connect_address: 127.0.0.1:%[3]d
   data_dir: %[1]s/data
   bin_dir: %[2]s
   pgpass: %[1]s/pgpass
@@ -50,6 +51,9 @@ postgresql:
 type Patroni struct {
 	kubernetes  *Kubernetes
 	dir, binDir string
+	// node numbers the nodes of a PostgreSQL cluster.
+	node                  int
+	etcdConfig, tlsSecret string
 }
 
 // RequirePatroni skips the test if Patroni cannot run.
@@ -72,13 +76,64 @@ func postgresBinDir() string {
 // StartPatroni starts Patroni with the etcd3 section of its configuration and the certificate from a Secret. It stops when the test ends.
 func (k *Kubernetes) StartPatroni(etcdConfig, tlsSecret string) *Patroni {
 	k.T.Helper()
+	return k.startPatroni(etcdConfig, tlsSecret, 0)
+}
+
+// StartReplica starts a second node, and waits until it streams from this one.
+func (p *Patroni) StartReplica(timeout time.Duration) *Patroni {
+	p.kubernetes.T.Helper()
+	replica := p.kubernetes.startPatroni(p.etcdConfig, p.tlsSecret, p.node+1)
+	replica.WaitFor("SELECT status FROM pg_stat_wal_receiver", "streaming", timeout)
+	return replica
+}
+
+// SwitchOver makes a replica the primary.
+func (p *Patroni) SwitchOver(to *Patroni, timeout time.Duration) {
+	p.kubernetes.T.Helper()
+	p.kubernetes.Eventually("Patroni switches over", timeout, func(context.Context) error {
+		output, err := HostCommand(p.dir, patroniBinary+"ctl", "--config-file=patroni.yml", "switchover", "--force",
+			fmt.Sprint("--candidate=pg-", to.node)).CombinedOutput()
+		if !strings.Contains(string(output), "Successfully switched over") {
+			return errors.Join(err, errors.New(string(output)))
+		}
+		return nil
+	})
+	to.WaitPrimary(timeout)
+}
+
+// WaitFor repeats a statement until it has a result.
+func (p *Patroni) WaitFor(statement, want string, timeout time.Duration) {
+	p.kubernetes.T.Helper()
+	p.kubernetes.Eventually(fmt.Sprintf("%s on pg-%d returns %q", statement, p.node, want), timeout, func(ctx context.Context) error {
+		got, err := p.psql(ctx, "--command="+statement)
+		if err == nil && got != want {
+			err = fmt.Errorf("it returns %q", got)
+		}
+		return err
+	})
+}
+
+func (p *Patroni) psql(ctx context.Context, commands ...string) (string, error) {
+	flags := []string{
+		"--no-psqlrc", "--quiet", "--tuples-only", "--set=ON_ERROR_STOP=1",
+		"--host=" + p.dir, fmt.Sprint("--port=", postgresPort+p.node), "--username=postgres",
+	}
+	output, err := exec.CommandContext(ctx, filepath.Join(p.binDir, "psql"), append(flags, commands...)...).CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("%w: %s", err, output)
+	}
+	return strings.TrimSpace(string(output)), nil
+}
+
+func (k *Kubernetes) startPatroni(etcdConfig, tlsSecret string, node int) *Patroni {
+	k.T.Helper()
 	dir, err := os.MkdirTemp("", "patroni-") // The postgres user cannot enter T.TempDir.
 	if err != nil {
 		k.T.Fatal(err)
 	}
 	k.T.Cleanup(func() { _ = os.RemoveAll(dir) })
-	p := &Patroni{kubernetes: k, dir: dir, binDir: postgresBinDir()}
-	if err := p.writeFiles(etcdConfig, tlsSecret); err != nil {
+	p := &Patroni{kubernetes: k, dir: dir, binDir: postgresBinDir(), node: node, etcdConfig: etcdConfig, tlsSecret: tlsSecret}
+	if err := p.writeFiles(); err != nil {
 		k.T.Fatal(err)
 	}
 	log, err := os.Create(filepath.Join(dir, "log"))
@@ -95,9 +150,9 @@ func (k *Kubernetes) StartPatroni(etcdConfig, tlsSecret string) *Patroni {
 	return p
 }
 
-func (p *Patroni) writeFiles(etcdConfig, tlsSecret string) error {
+func (p *Patroni) writeFiles() error {
 	var secret corev1.Secret
-	if err := p.kubernetes.Get(context.Background(), key(p.kubernetes.Namespace, tlsSecret), &secret); err != nil {
+	if err := p.kubernetes.Get(context.Background(), key(p.kubernetes.Namespace, p.tlsSecret), &secret); err != nil {
 		return err
 	}
 	owner, err := user.Lookup("postgres")
@@ -106,7 +161,8 @@ func (p *Patroni) writeFiles(etcdConfig, tlsSecret string) error {
 	}
 	uid, _ := strconv.Atoi(owner.Uid)
 	files := secret.Data
-	files["patroni.yml"] = fmt.Appendf([]byte(strings.ReplaceAll(etcdConfig, patroniTLSMount, p.dir)), postgresConfig, p.dir, p.binDir, postgresPort)
+	files["patroni.yml"] = fmt.Appendf([]byte(strings.ReplaceAll(p.etcdConfig, patroniTLSMount, p.dir)), postgresConfig,
+		p.dir, p.binDir, postgresPort+p.node, p.node, apiPort+p.node)
 	for name, content := range files {
 		path := filepath.Join(p.dir, name)
 		err = errors.Join(err, os.WriteFile(path, content, 0o600), os.Chown(path, uid, -1))
@@ -145,13 +201,9 @@ func (p *Patroni) WaitPrimary(timeout time.Duration) (started string) {
 		if strings.Count(p.Log(), leaderLogLine) == renewals {
 			return errors.New("the leader lock was not renewed")
 		}
-		output, err := exec.CommandContext(ctx, filepath.Join(p.binDir, "psql"), "--no-psqlrc", "--quiet", "--tuples-only", "--set=ON_ERROR_STOP=1",
-			"--host="+p.dir, "--port="+postgresPort, "--username=postgres",
-			"--command=CREATE TABLE probe (); DROP TABLE probe", "--command=SELECT pg_postmaster_start_time()").CombinedOutput()
-		if started = strings.TrimSpace(string(output)); err != nil {
-			return fmt.Errorf("%w: %s", err, started)
-		}
-		return nil
+		var err error
+		started, err = p.psql(ctx, "--command=CREATE TABLE probe (); DROP TABLE probe", "--command=SELECT pg_postmaster_start_time()")
+		return err
 	})
 	return started
 }

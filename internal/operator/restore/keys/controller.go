@@ -31,6 +31,8 @@ type Reconciler struct {
 	Agents jobs.Agents
 	// Progress, if set, queries the progress of an agent. See [jobs.AskProgress].
 	Progress func(ctx context.Context, address string) (task.Progress, error)
+	// Request reads what decides whether a restore needs an approval.
+	Request func(context.Context, *v1alpha1.EtcdRestore, resources.Cluster, *v1alpha1.EtcdBackup) (restoreplan.Request, error)
 	// UnfinishedRestores lists the restores that are replacing all data of a cluster.
 	UnfinishedRestores func(ctx context.Context, namespace, cluster string) ([]v1alpha1.EtcdRestore, error)
 }
@@ -102,6 +104,9 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 			return o, err
 		}
 	}
+	if o.Request, err = r.Request(ctx, restore, o.cluster, o.source.EtcdBackup); err != nil {
+		return o, err
+	}
 	read := func(undo bool) (reporting.Job, error) {
 		j, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: restore.Namespace, Name: plan.JobName(restore.Name, undo)}, restore.UID, true)
 		// Only a Job with a problem is replaced: the requested storage, and so the hash, follows the size of the database.
@@ -120,7 +125,7 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 // keysTarget reads the cluster and the source of a restore of keys, and returns why no agent can start.
 func (r Reconciler) keysTarget(ctx context.Context, o *observedKeys) (waiting string, err error) {
 	name, cluster := client.ObjectKey{Namespace: o.restore.Namespace, Name: o.restore.Spec.ClusterRef.Name}, &v1alpha1.EtcdCluster{}
-	if exists, err := kube.Read(ctx, r.Reader.Cache, name, cluster); !exists {
+	if exists, err := kube.Read(ctx, r.Reader.Live, name, cluster); !exists {
 		return fmt.Sprintf("EtcdCluster %s in spec.clusterRef does not exist: create it, or delete this object", name.Name), err
 	}
 	o.cluster, o.ClusterID = r.Reader.Cluster(cluster), cluster.Status.ClusterID
@@ -165,6 +170,10 @@ func (r Reconciler) keysSource(ctx context.Context, o *observedKeys) (waiting st
 		}
 	} else if o.cluster.Spec.Backup == nil {
 		return fmt.Sprintf("EtcdCluster %s has no store for the undo record: set its spec.backup.store", o.cluster.Name), nil
+	}
+	// The undo record has the values that the restore replaces.
+	if problem := catalog.EncryptionProblem(o.cluster); !problem.IsZero() && !o.DryRun && !o.RollBack && source.Status.Encryption == nil {
+		return problem.Message, nil
 	}
 	o.source, o.MovedStoreAdvice = source, source.MovedStoreAdvice()
 	if problem := catalog.StoreProblem(ctx, r.Reader, source, source.Identities(o.cluster)); !problem.IsZero() {

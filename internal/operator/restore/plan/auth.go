@@ -21,13 +21,23 @@ type ClusterAuth struct {
 // Auth decides what the agents do to authentication in the data.
 func (o Observation) Auth() task.Auth {
 	c, r := o.Cluster.Auth, o.Recorded
-	return task.Auth{
-		Disable: c.Mode == v1alpha1.AuthDisabled,
-		// Protected data could lock out the clients and the operator. A drill has no clients.
-		Refuse:   c.Mode == "" && o.Survivor == nil && (!o.Drill || !c.ClientTLS),
-		Revision: uint64(max(r.AuthRevision, 0)), KeptRevision: uint64(max(r.EarlierAuthRevision, 0)),
-		RaftIndex: uint64(max(r.RaftIndex, 0)), Declared: c.Declared,
+	auth := task.Auth{
+		Disable: c.Mode == v1alpha1.AuthDisabled, Declared: c.Declared,
+		Revision: uint64(max(r.AuthRevision, 0)), RaftIndex: uint64(max(r.RaftIndex, 0)),
 	}
+	if o.OwnData { // Another cluster can have the same revision with other passwords.
+		auth.KeptRevision = uint64(max(r.EarlierAuthRevision, 0))
+	}
+	// Without a mode, protected data could lock out the clients and the operator. It is refused before any member stops.
+	switch {
+	case c.Mode != "" || o.Survivor != nil:
+	case o.Cluster.AwaitsFirstData:
+		auth.Refuse = !o.Drill || !c.ClientTLS // A drill has no clients.
+	case r.Phase == v1alpha1.RestorePhaseChecking:
+		enforces := c.Revision != 0 || !o.Cluster.Available && o.OwnData
+		auth.Refuse = !enforces
+	}
+	return auth
 }
 
 // needsAuthMode names the lines with which a restore of protected data continues.
@@ -35,7 +45,7 @@ const needsAuthMode = "The data requires authentication, but the EtcdCluster has
 	"auth: {mode: Enabled, rootSecret: {name: SECRET}} to spec.security, where the Secret has the data's root password; " +
 	"or auth: {mode: Disabled} to give all clients full access"
 
-// awaitsAuthMode reports whether an agent has refused protected data. It is replaced once the cluster has a mode.
+// awaitsAuthMode reports whether an agent has refused protected data. It is replaced once that data is accepted.
 func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 	for i := range max(len(o.Recorded.Members), 1) {
 		key := AgentKey{kind, i}
@@ -49,7 +59,7 @@ func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 	}
 	switch {
 	case waits && !o.Auth().Refuse:
-		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, "Restarting the agents with spec.security.auth.mode")
+		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, "Restarting the agents, because the cluster now accepts data that requires authentication")
 	case waits:
 		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoreBlocked, needsAuthMode)
 	}
@@ -59,7 +69,9 @@ func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
 // recordAuth records how agents adapt the restored data to authentication. The decision is stored before the first volume is written,
 // so that all members get the same data even if the operator is upgraded during the restore.
 func (o Observation) recordAuth(r *Report) {
-	r.AuthRevision = o.unseenAuthRevision()
+	if o.Survivor == nil { // If a survivor lacks a change of users, applying the spec again revokes the tokens.
+		r.AuthRevision = o.unseenAuthRevision()
+	}
 	if o.Cluster.Auth.SimpleTokens {
 		r.RaftIndex = max(o.Recorded.RaftIndex, o.unseenIndex(r.RaisedTo))
 	}

@@ -68,6 +68,7 @@ func (o Observation) beginChanges(d *Decision) {
 	case o.Cluster.AwaitsFirstData:
 		d.Report.RaisedTo = o.unseenRevision()
 		o.recordAuth(&d.Report)
+		o.recordLeaseTime(&d.Report)
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 	case o.SafetyWanted && o.Survivor == nil:
 		o.report(d, v1alpha1.RestorePhaseBackingUp, v1alpha1.ReasonRestoring, "Taking a safety backup")
@@ -160,6 +161,8 @@ func (o Observation) obstacle() string {
 		return state.HeldBy(c.StoppedFor)
 	case c.Paused:
 		return isPaused
+	case c.AwaitsFirstData && o.Request.awaitsStore():
+		return "the EtcdCluster is checking its store for the data of an earlier cluster"
 	case len(c.Members) == 0 && (c.AwaitsFirstData || c.ClusterID != ""):
 		return "the EtcdCluster has no members: set spec.size"
 	case c.AwaitsFirstData:
@@ -193,10 +196,6 @@ func (o Observation) dataObstacle() string {
 func (o Observation) backUp(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	switch s := o.Safety; {
-	case s.Foreign:
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, fmt.Sprintf(
-			"No data was changed: EtcdBackup %s exists, so an EtcdRestore with this name has already run. Repeating it discards all writes since then. "+
-				"If a GitOps tool recreated it, remove it from Git. To restore again on purpose, use another name", s.Name))
 	case !s.Exists:
 		o.report(d, v1alpha1.RestorePhaseBackingUp, v1alpha1.ReasonRestoring, "Taking a safety backup")
 		d.Report.SafetyBackup = s.Name

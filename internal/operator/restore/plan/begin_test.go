@@ -29,13 +29,6 @@ func TestWhatIsWaitedForAndRefused(t *testing.T) {
 		"data that would go":     {func(o *Observation) { o.Places = map[string]Place{"demo-0": {Doomed: true}, "demo-2": {Doomed: true}} }, v1alpha1.RestorePhasePending, "a rollback would be impossible; replace these members with the annotation etcd.etcd.io/replace-members on"},
 		"no members":             {func(o *Observation) { o.Cluster.Members = nil }, v1alpha1.RestorePhasePending, "spec.size"},
 		"rolled back at once":    {func(o *Observation) { o.Completion = RollBackNow }, v1alpha1.RestorePhaseFailed, "before the restore started"},
-		"a name that has run": {
-			func(o *Observation) {
-				o.CheckWanted, o.Safety.Exists, o.Safety.Foreign = false, true, true
-			},
-			v1alpha1.RestorePhaseFailed, "has already run. Repeating it discards all writes",
-		},
-		"a safety backup's name": {func(o *Observation) { o.CheckWanted, o.Safety.Exists, o.Safety.Foreign = false, true, true }, v1alpha1.RestorePhaseFailed, "EtcdBackup undo-safety exists"},
 		"a safety backup fails": {func(o *Observation) {
 			o.CheckWanted, o.Safety.Exists, o.Safety.Failed, o.Safety.Message = false, true, true, "no room"
 		}, v1alpha1.RestorePhaseFailed, "no room"},

@@ -153,7 +153,10 @@ func (o Observation) content() string {
 		return fmt.Sprintf("Recovered %[2]s from %[3]s (last revision %[4]d), now at revision %[1]d; %[5]s%[6]s", r.Revision, reporting.Keys(r.Keys), r.Members[0], r.LastRevision, r.Loss, late)
 	}
 	restored := fmt.Sprintf("Restored %s at revision %d%s", reporting.Keys(r.Keys), r.Revision, r.dated(", backed up at "))
-	return r.withLoss(restored + o.together() + o.lostNote() + late)
+	if r.SafetyBackup != "" {
+		late += "; the safety backup is EtcdBackup " + r.SafetyBackup
+	}
+	return r.withLoss(restored + r.expiredLeases() + o.together() + o.lostNote() + late)
 }
 
 // dated returns the time of the restored data after a prefix, or "" if it is unknown.

@@ -19,6 +19,9 @@ const (
 // Decide decides what happens next. The recorded phase says how far the restore is, and each step can be repeated: the phase is written
 // before anything is done, and the next phase begins only when the work of this one is seen to be done.
 func Decide(o Observation) Decision {
+	if d, held := o.Request.Hold(o.Now); held {
+		return d
+	}
 	o.Recorded.correctTimes(o.Now)
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
@@ -162,7 +165,9 @@ func (o Observation) goesOn() bool {
 	if o.hadNoData() {
 		return !o.Cluster.AwaitsFirstData && o.Cluster.StoppedFor != o.Name
 	}
-	return o.runsRestored()
+	// Members that are about to start could accept writes before they have stopped again.
+	stuck := o.Cluster.NeverRan && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= startGrace
+	return o.runsRestored() && !stuck
 }
 
 // RanRestored is whether the cluster was let run with the restored data. If somebody has taken the note of that away from the EtcdCluster, or put an earlier one

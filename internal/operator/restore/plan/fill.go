@@ -60,7 +60,7 @@ func (o Observation) fill(d *Decision) {
 		return
 	}
 	d.Report.ClusterID, d.Report.Revision, d.Report.Keys, d.Report.Digest = filled[0].ClusterID, filled[0].Content.Revision, filled[0].Content.Keys, filled[0].Content.Digest
-	d.Report.LastRevision, d.Report.DataTime = filled[0].Last, o.dataTime(filled[0])
+	d.Report.LastRevision, d.Report.DataTime, d.Report.ExpiredLeases = filled[0].Last, o.dataTime(filled[0]), filled[0].ExpiredLeases
 	if d.Report.AuthDisabled = !o.Drill && slices.ContainsFunc(filled, func(f task.Filled) bool { return f.AuthDisabled }); d.Report.AuthDisabled {
 		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonRestoredWithoutAuth, Message: "The restored data is open to all clients: " + authDisabled})
 	}

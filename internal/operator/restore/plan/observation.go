@@ -64,6 +64,8 @@ type Observation struct {
 	Cluster    Cluster
 	// Places are those of the members, by member, as long as it is not settled who is left behind.
 	Places map[string]Place
+	// Request decides whether the restore may start without an approval.
+	Request Request
 	// Unasked is why nobody has asked to have what the cluster has replaced by this restore; empty if somebody has.
 	Unasked string
 	// Backup is why the backup cannot be restored: not now, or with Refused never.
@@ -73,6 +75,10 @@ type Observation struct {
 	MovedStoreAdvice string
 	// Drill reports whether the restore belongs to a drill, whose cluster has no clients.
 	Drill bool
+	// OwnData reports whether the restored data was backed up from this cluster.
+	OwnData bool
+	// KeepsLeases reports whether the data is to have all its leases, whatever its age.
+	KeepsLeases bool
 	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
 	BackupDiffers string
 	// BackupVerifying reports that this verification was deferred for the restore, which therefore waits for its result.
@@ -135,6 +141,8 @@ type Cluster struct {
 	// Stopped is whether it is certain that no member runs, nor will by itself. Else Running says what there still is.
 	Stopped bool
 	Running string
+	// NeverRan reports, in the phase Starting, that no member is running, and that none has responded with the restored data.
+	NeverRan bool
 	// Message is that of its condition Available, unless that only says that it is restored.
 	Message string
 	// QuorumLost is whether that says so, and LostSince since when it is not available.

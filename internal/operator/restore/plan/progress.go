@@ -19,6 +19,8 @@ const (
 	silenceLimit = time.Hour
 	// BlockedAfter is when the status says that a restore is blocked.
 	BlockedAfter = time.Minute
+	// startGrace is how long members may take to start before the deletion of their restore cancels it.
+	startGrace = 10 * time.Second
 	// rollBackLimit is how long it takes to give a cluster back what it had, if nothing is in the way: members stop, and folders are renamed.
 	rollBackLimit = 3 * time.Minute
 	// confirmLimit is how long a restore tries to delete the previous data.

@@ -36,7 +36,8 @@ func (o Observation) rollBack(d *Decision, why string) {
 	switch {
 	case o.Cluster.Restored == o.Recorded.EarlierClusterID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
 		d.Report.CompletedAt = reporting.TimeTo(o.Now)
-		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+o.writtenSince()+o.notRaised()+o.lostNote()))
+		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+
+			o.writtenSince()+o.Recorded.expiredLeases()+o.notRaised()+o.revivedLeases()+o.lostNote()))
 		return
 	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
 		return
@@ -61,7 +62,9 @@ func (o Observation) rollBack(d *Decision, why string) {
 		o.keepNotes(d)
 		return
 	case o.Cluster.StoppedFor == "":
-		d.Actions = append(d.Actions, StopCluster{})
+		if d.Actions = append(d.Actions, StopCluster{}); o.Recorded.LeasesExpiredAt != nil {
+			o.recordRollBackLeaseTime(&d.Report) // The restored data was in use until now.
+		}
 		say("waiting for all members to stop")
 		return
 	case !o.Cluster.Stopped:
@@ -109,6 +112,11 @@ func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
 		say(strings.TrimSuffix("rolling back the volumes; "+trouble, "; "))
 		return
 	}
+	for key, agent := range o.Agents {
+		if key.Kind == RollBack && agent.Filled != nil {
+			d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
+		}
+	}
 	o.confirmData(d, o.Recorded.EarlierClusterID)
 	say("starting the members with the previous data")
 }
@@ -138,6 +146,8 @@ func (o Observation) beginRollBack(d *Decision, why string) {
 	d.Actions, d.RequeueAfter = nil, stepInterval
 	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
 	d.Report.RaftIndex, d.Report.AuthRevision = o.rollBackIndex(), o.rollBackAuthRevision()
+	d.Report.LeasesExpiredAt, d.Report.ExpiredLeases = nil, 0
+	o.recordRollBackLeaseTime(&d.Report)
 	next := "rolling back"
 	if o.hadNoData() {
 		next = "discarding the restored data"

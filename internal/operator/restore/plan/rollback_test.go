@@ -3,6 +3,7 @@ package plan
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -115,4 +116,26 @@ func TestRollBackWaitsForAnotherRestore(t *testing.T) {
 	}
 	w.Cluster.StoppedFor = ""
 	w.ends(v1alpha1.RestorePhaseRolledBack, before)
+}
+
+func TestDeletion_CancelsARestoreUntilAMemberHasRun(t *testing.T) {
+	for _, c := range []struct {
+		neverRan    bool
+		startingFor time.Duration
+		want        v1alpha1.RestorePhase
+	}{
+		{true, time.Minute, v1alpha1.RestorePhaseRollingBack},
+		{true, time.Second, v1alpha1.RestorePhaseStarting}, // A member is about to start.
+		{false, time.Minute, v1alpha1.RestorePhaseStarting},
+	} {
+		w := newWorld(t, func(o *Observation) { o.Bump = 1_000_000_000 })
+		for w.Cluster.Restored != after {
+			w.step()
+		}
+		w.Now = w.Recorded.ProgressedAt.Add(c.startingFor)
+		w.Deleting, w.Cluster.NeverRan, w.Cluster.Available = true, c.neverRan, false
+		if r := Decide(w.Observation).Report; r.Phase != c.want || r.Phase == v1alpha1.RestorePhaseRollingBack && r.LeasesExpiredAt != nil {
+			t.Errorf("%+v: got %+v", c, r)
+		}
+	}
 }

@@ -71,6 +71,7 @@ func (o Observation) recordCluster(r *Report) {
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())
 	o.recordAuth(r)
+	o.recordLeaseTime(r)
 }
 
 // stopAgain waits while volumes are filled and members may run: a StatefulSet has changed, or somebody has let them start, in which case they

@@ -287,6 +287,9 @@ func (w *world) work() {
 			}
 			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}, AuthDisabled: w.protected}
 			agent.Filled.Time = w.backedUp
+			if w.Recorded.LeasesExpiredAt != nil {
+				agent.Filled.ExpiredLeases = 2
+			}
 			if w.Survivor != nil {
 				agent.Filled.Last = 41
 			}
@@ -297,6 +300,9 @@ func (w *world) work() {
 				agent.Filled.Earlier = revision
 			}
 		case RollBack:
+			if w.Recorded.LeasesExpiredAt != nil {
+				agent.Filled = &task.Filled{ExpiredLeases: 1}
+			}
 			if old, moved := w.aside[member]; moved {
 				w.volumes[member] = old
 				delete(w.aside, member)

@@ -31,6 +31,8 @@ type Observation struct {
 	Generation       int64
 	// RollBack reports that the user wants the restore undone, or that undoing it has started.
 	DryRun, RollBack bool
+	// Request decides whether the restore may start without an approval.
+	Request restoreplan.Request
 	// Refused is why the restore can never start, and Waiting why no agent can start now.
 	Refused, Waiting string
 	// Rejected is the API server's error for the last attempt to create a Job.
@@ -61,6 +63,9 @@ const (
 
 // Decide plans the next step of a restore of keys. A phase is recorded before its Job starts, and a Job is deleted only after its result is.
 func Decide(o Observation) Decision {
+	if d, held := o.Request.Hold(o.Now); held {
+		return Decision{Report: d.Report, Events: d.Events}
+	}
 	d := Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	switch phase := o.Recorded.Phase; {

@@ -1,0 +1,80 @@
+package agent_test
+
+import (
+	"errors"
+	"path/filepath"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+)
+
+// putLeased attaches keys to a new lease.
+func putLeased(t *testing.T, client *clientv3.Client, ttl int64, keys ...string) clientv3.LeaseID {
+	t.Helper()
+	lease, err := client.Grant(t.Context(), ttl)
+	for i := 0; err == nil && i < len(keys); i++ {
+		_, err = client.Put(t.Context(), keys[i], "value", clientv3.WithLease(lease.ID))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return lease.ID
+}
+
+// The lock's lease lasts ten minutes. The data is an hour old, unless all leases are to be kept.
+func TestRestore_RevokesLeasesThatAreShorterThanTheAgeOfTheData(t *testing.T) {
+	client, url := etcd(t)
+	a := newArchiver(t, url)
+	putLeased(t, client, 600, "lock", "made-permanent")
+	put(t, client, "made-permanent")
+	a.start(t)
+	a.stored(t, put(t, client, "plain"))
+	putLeased(t, client, 600, "archived-lock")
+	putLeased(t, client, 86400, "session")
+	last := put(t, client, "last")
+	a.stored(t, last)
+	a.end()
+	a.ends(t)
+	a.hasPrograms(t)
+	later := time.Now().Add(time.Hour)
+	for name, c := range map[string]struct {
+		restore      task.Restore
+		expired      int64
+		exist, isNot []string
+	}{
+		"backup":  {task.Restore{ExpireLeasesAt: later}, 1, []string{"made-permanent"}, []string{"lock"}},
+		"archive": {task.Restore{ExpireLeasesAt: later, Revision: last}, 2, []string{"made-permanent", "session"}, []string{"lock", "archived-lock"}},
+		"bumped":  {task.Restore{ExpireLeasesAt: later, Revision: last, BumpRevision: 1000}, 2, []string{"session"}, []string{"lock"}},
+		"young":   {task.Restore{ExpireLeasesAt: time.Now(), Revision: last}, 0, []string{"lock", "archived-lock"}, nil},
+		"kept":    {task.Restore{Revision: last}, 0, []string{"lock", "archived-lock"}, nil},
+	} {
+		peer := "http://" + loopback.FreeAddress(t)
+		fill := a.task
+		fill.Kind, fill.Name, fill.Restore = task.Fill, a.bases(t)[0], &c.restore
+		c.restore.ID, c.restore.Member, c.restore.InitialCluster = name, "demo-0", map[string]string{"demo-0": peer}
+		first, err := a.Do(t.Context(), fill)
+		again, errAgain := a.Do(t.Context(), fill)
+		if err := errors.Join(err, errAgain); err != nil || first.Filled.ExpiredLeases != c.expired || *again.Filled != *first.Filled {
+			t.Fatalf("%s: got %+v, then %+v, want %d expired leases: %v", name, first.Filled, again.Filled, c.expired, err)
+		}
+		restored := etcdtest.Run(t, "3.6", etcdtest.Settings{Name: "demo-0", Data: filepath.Join(a.Root, task.Data, "data"), Peer: peer})
+		restored.Ready(t)
+		for want, keys := range [][]string{c.isNot, c.exist} {
+			for _, key := range keys {
+				if got, err := restored.Get(t.Context(), key); err != nil || len(got.Kvs) != want {
+					t.Errorf("%s: key %s: got %v, want %d: %v", name, key, got, want, err)
+				}
+			}
+		}
+		all, err := restored.Get(t.Context(), "", clientv3.WithPrefix(), clientv3.WithCountOnly())
+		if err != nil || all.Count != first.Filled.Content.Keys || all.Header.Revision != first.Filled.Content.Revision {
+			t.Errorf("%s: etcd has %v, but the agent reported %+v: %v", name, all, first.Filled.Content, err)
+		}
+		restored.Stop(t)
+	}
+}
