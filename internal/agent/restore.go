@@ -55,7 +55,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 		if err := from.checkBase(ctx, t.Restore.Auth.Refuse); err != nil || from.since == nil {
 			return err
 		}
-		from.baseIsGood = true
+		from.baseIsGood, checked.Time = true, from.since.CurrentUntil()
 		if t.Restore.Latest && from.since.Target.IsLast() {
 			checked.Target = from.since.Last
 		}
@@ -101,10 +101,10 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) (err error) {
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if dataTime = from.time(); from.since != nil {
-			baseName = from.base.Name
+			baseName, dataTime = from.base.Name, from.since.Clamp(cmp.Or(t.Restore.DataTime, dataTime))
 		}
 		target.Prepare = func(ctx context.Context, database string) error {
-			currentUntil, err := from.replay(ctx, database)
+			currentUntil, err := from.replay(ctx, database, dataTime)
 			if age := t.Restore.Age(currentUntil); err == nil && age > 0 {
 				return target.ExpireLeases(database, age)
 			}
@@ -146,18 +146,19 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	return task.Result{Filled: filled}, err
 }
 
-// replay adds the archived changes, if any, to the database of the base. It returns until when the result was current.
-func (r *restoreSource) replay(ctx context.Context, database string) (time.Time, error) {
+// replay adds the archived changes, if any, to the database of the base. It returns until when the result was current: the
+// given time, or that of an earlier next change.
+func (r *restoreSource) replay(ctx context.Context, database string, until time.Time) (time.Time, error) {
 	if r.since == nil {
-		return r.time(), nil
+		return until, nil
 	}
 	// With all history since the base, the database could exceed its quota.
 	r.baseIsGood, r.since.WithoutHistory = true, true
 	replayed, err := archive.Replay(ctx, r.store, *r.since, r.identities, database)
-	if !replayed.Next.IsZero() && replayed.Next.Before(r.time()) {
-		return replayed.Next, err
+	if !replayed.Next.IsZero() && replayed.Next.Before(until) {
+		until = replayed.Next
 	}
-	return r.time(), err
+	return until, err
 }
 
 // rollBack gives a volume back what it had, at a later revision if clients have seen later ones since.
@@ -166,7 +167,7 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) (task.Result, error) {
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return task.Result{}, err
 	}
-	expired, err := snapshot.Advance(target, t.Restore.Age(t.Restore.StoppedAt))
+	expired, err := snapshot.Advance(target, t.Restore.Age(t.Restore.DataTime))
 	err = cmp.Or(err, survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex))
 	if errors.Is(err, snapshot.ErrUnknownVersion) && target.RaiseTo == 0 {
 		log.Print("etcd-agent: rolled back without changing the previous data: ", err) // An error would keep the cluster stopped.

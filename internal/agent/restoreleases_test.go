@@ -38,6 +38,8 @@ func TestRestore_RevokesLeasesThatAreShorterThanTheAgeOfTheData(t *testing.T) {
 	putLeased(t, client, 86400, "session")
 	last := put(t, client, "last")
 	a.stored(t, last)
+	next := put(t, client, "next")
+	a.stored(t, next)
 	a.end()
 	a.ends(t)
 	a.hasPrograms(t)
@@ -51,6 +53,8 @@ func TestRestore_RevokesLeasesThatAreShorterThanTheAgeOfTheData(t *testing.T) {
 		"archive": {task.Restore{ExpireLeasesAt: later, Revision: last}, 2, []string{"made-permanent", "session"}, []string{"lock", "archived-lock"}},
 		"bumped":  {task.Restore{ExpireLeasesAt: later, Revision: last, BumpRevision: 1000}, 2, []string{"session"}, []string{"lock"}},
 		"young":   {task.Restore{ExpireLeasesAt: time.Now(), Revision: last}, 0, []string{"lock", "archived-lock"}, nil},
+		"idle":    {task.Restore{ExpireLeasesAt: later, DataTime: later, Revision: next}, 0, []string{"lock", "archived-lock"}, nil},
+		"changed": {task.Restore{ExpireLeasesAt: later, DataTime: later, Revision: last}, 2, []string{"session"}, []string{"lock"}},
 		"kept":    {task.Restore{Revision: last}, 0, []string{"lock", "archived-lock"}, nil},
 	} {
 		peer := "http://" + loopback.FreeAddress(t)

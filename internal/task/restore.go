@@ -20,10 +20,11 @@ type Restore struct {
 	FreeSpace int64 `json:"freeSpace,omitempty"`
 	// Auth is what happens to authentication in the data.
 	Auth Auth `json:"auth,omitzero"`
-	// ExpireLeasesAt, if set, is when the age of the data is measured, see [Filled.ExpiredLeases]. In a rollback, the data is
-	// from StoppedAt.
+	// ExpireLeasesAt, if set, is when the age of the data is measured, see [Filled.ExpiredLeases].
 	ExpireLeasesAt time.Time `json:"expireLeasesAt,omitzero"`
-	StoppedAt      time.Time `json:"stoppedAt,omitzero"`
+	// DataTime is until when the data was current, if the operator knows that. Agents that read an archive at different
+	// times could disagree.
+	DataTime time.Time `json:"dataTime,omitzero"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`

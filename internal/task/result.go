@@ -62,6 +62,8 @@ type Stored struct {
 type Checked struct {
 	// Target is the revision of the last change that is archived, if that is what is wanted.
 	Target int64 `json:"target,omitempty"`
+	// Time is until when the archive shows that data to have been current. It is unset for a backup.
+	Time time.Time `json:"time,omitzero"`
 }
 
 // Filled is a volume that has the data of a backup.

@@ -718,8 +718,9 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               dataTime:
-                description: DataTime is when the restored data was backed up, archived
-                  or imported. For a survivor, it is when the quorum was lost.
+                description: DataTime is when the restored data was backed up or imported,
+                  or until when its archive shows it to have been current. For a survivor,
+                  it is when the quorum was lost.
                 format: date-time
                 type: string
               digest:

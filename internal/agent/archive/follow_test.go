@@ -353,6 +353,10 @@ func TestAnIdleCluster(t *testing.T) {
 	want := m.state(t)
 	recovered, _ := m.recovered(t, s, "3.6", archive.Target{Time: a.Status().Current.Add(-o.IdleEvery * 2)}, "")
 	recovered.same(t, want)
+	latest, err := archive.Plan(t.Context(), s, owner, archive.Target{}, snapshot.Check)
+	if until := latest.CurrentUntil(); err != nil || until.Before(a.Status().Current.Add(-o.IdleEvery*2)) {
+		t.Errorf("the data was current until %s, want about %s: %v", until, a.Status().Current, err)
+	}
 	// The next archiver goes on, although there was never a revision after the base.
 	a, stop = follow(t, m.Client, s, o)
 	if _, err := m.Put(t.Context(), "a", "c"); err != nil {

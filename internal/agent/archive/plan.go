@@ -53,6 +53,9 @@ type Recovery struct {
 	SkippedBases []string
 
 	segments []segment
+	// idleUntil is the end of the segments without changes that follow the target revision. changedBy is the end of the first
+	// segment with a later revision.
+	idleUntil, changedBy time.Time
 }
 
 // Time returns the requested point in time, or else when the last segment ends. A revision was received up to one flush interval earlier.
@@ -64,6 +67,19 @@ func (r Recovery) Time() time.Time {
 		return r.Base.Begun
 	}
 	return r.segments[len(r.segments)-1].until
+}
+
+// CurrentUntil is like Time, but includes the period in which the cluster stayed at the target revision. It advances while
+// an idle cluster is archived.
+func (r Recovery) CurrentUntil() time.Time { return cmp.Or(r.idleUntil, r.Time()) }
+
+// Clamp limits a time until which the data is said to have been current to what the archive allows. Segments that are stored
+// after that time do not change the result.
+func (r Recovery) Clamp(until time.Time) time.Time {
+	if !r.changedBy.IsZero() && r.changedBy.Before(until) {
+		return r.changedBy
+	}
+	return until
 }
 
 // ErrUnrecoverable says that what is on the store does not reach the target.
@@ -236,5 +252,20 @@ func (t Target) recovery(h history, m snapshot.Manifest, c chain) Recovery {
 			break
 		}
 	}
+	if t.Time.IsZero() {
+		r.findEnd(h.segments, cmp.Or(t.Revision, c.last))
+	}
 	return r
+}
+
+// findEnd records what the segments show about how long a revision was the last one.
+func (r *Recovery) findEnd(segments []segment, revision int64) {
+	for _, s := range segments {
+		switch {
+		case s.last == revision && s.until.After(r.CurrentUntil()):
+			r.idleUntil = s.until
+		case s.last > revision && (r.changedBy.IsZero() || s.until.Before(r.changedBy)):
+			r.changedBy = s.until
+		}
+	}
 }

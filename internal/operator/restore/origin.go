@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -99,6 +101,16 @@ func (r Target) hasOwnData() bool {
 	of, _ := task.AtPath(r.Backup.Path())
 	sameEtcd := r.Backup.Status.ClusterID != "" && r.Backup.Status.ClusterID == r.Status.EarlierClusterID
 	return sameEtcd || of.UID == string(r.Cluster.UID) && !isImport(r.Backup.EtcdBackup)
+}
+
+// dataTime returns until when archived data was current, according to the check or else to the survey of the store. It is
+// zero if there was neither.
+func (r Target) dataTime() time.Time {
+	source := r.Cluster.Lifecycle().Recovery().Source
+	if r.Status.DataTime == nil && source != nil && r.Name == naming.BootstrapRestore(r.Cluster.Name) && r.Spec.Revision != 0 {
+		return source.Time.Time
+	}
+	return reporting.TimeOf(r.Status.DataTime)
 }
 
 // keepsLeases reports whether no lease expires. A survivor's data is current, a drill has no clients, and the clients

@@ -178,7 +178,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 		agent.Volumes = &jobs.MemberVolumes{Security: agent.Volumes.Security, Affinity: r.sameNodeAffinity(member)}
 		agent.Task.Restore.FreeSpace = r.FreeSpace[member]
 	case restoreplan.RollBack:
-		agent.Task.Restore.StoppedAt = reporting.TimeOf(r.Status.StoppedAt)
+		agent.Task.Restore.DataTime = reporting.TimeOf(r.Status.StoppedAt)
 	case restoreplan.Confirm, restoreplan.Compare:
 	}
 	return agent
@@ -258,7 +258,7 @@ func (r Target) addFillInputs(agent *jobs.Agent) {
 	} else {
 		r.addStoreInputs(agent)
 	}
-	agent.Task.Restore.First = r.Status.EarlierClusterID == ""
+	agent.Task.Restore.First, agent.Task.Restore.DataTime = r.Status.EarlierClusterID == "", r.dataTime()
 	agent.EtcdImage = r.Cluster.Names().ImageOf(r.Version())
 	if named := agent.Spec.Repository; named != "" {
 		agent.EtcdImage = named + ":v" + r.Version()

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -211,6 +212,19 @@ func TestTheFirstData(t *testing.T) {
 		restore.Status.EarlierClusterID = earlier
 		if got := built.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-0").Task.Restore.First; got != want {
 			t.Errorf("with %q before: %v", earlier, got)
+		}
+	}
+}
+
+func TestFill_GetsTheTimeUntilWhichTheDataWasCurrent(t *testing.T) {
+	at := metav1.NewTime(time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC))
+	checked, recovered := resourcetest.Restored(resourcetest.PlainBackup()), resourcetest.Restored(resourcetest.PlainBackup())
+	checked.Status.DataTime = &at
+	recovered.Name, recovered.Spec.Revision = naming.BootstrapRestore(recovered.Cluster.Name), 7
+	recovered.Cluster.Status.Recovery = &v1alpha1.RecoveryStatus{Source: &v1alpha1.StoredData{Archived: true, Revision: 7, Time: at}}
+	for _, r := range []restorectrl.Target{checked, recovered} {
+		if got := r.Agent(restoreplan.AgentKey{Kind: restoreplan.Fill}, "demo-1").Task.Restore.DataTime; !got.Equal(at.Time) {
+			t.Errorf("%s: got %v", r.Name, got)
 		}
 	}
 }

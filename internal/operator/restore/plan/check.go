@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
@@ -59,6 +61,7 @@ func (o Observation) check(d *Decision) {
 		if targets = slices.DeleteFunc(targets, func(revision int64) bool { return revision == 0 }); len(targets) > 0 {
 			d.Report.TargetRevision = slices.Min(targets)
 		}
+		d.Report.DataTime = o.checkedTime()
 		o.beginChanges(d)
 		return
 	}
@@ -66,6 +69,16 @@ func (o Observation) check(d *Decision) {
 	slices.Sort(lacks)
 	message := strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": ")
 	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.adviceIfUnread())
+}
+
+// checkedTime returns the earliest time of the data that a Check agent has reported, or nil.
+func (o Observation) checkedTime() (earliest *metav1.Time) {
+	for _, agent := range o.Agents {
+		if c := agent.Checked; c != nil && !c.Time.IsZero() && (earliest == nil || c.Time.Before(earliest.Time)) {
+			earliest = reporting.TimeTo(c.Time)
+		}
+	}
+	return earliest
 }
 
 // adviceIfUnread returns the advice about a moved store if nothing was read from it for a while. An agent retries for minutes before it reports an error.

@@ -52,3 +52,13 @@ func TestRollBack_KeepsLeasesIfMembersWereNotFrozen(t *testing.T) {
 		t.Error("members with different keys would revoke leases at different revisions")
 	}
 }
+
+func TestCheck_RecordsOneTimeOfTheDataForAllVolumes(t *testing.T) {
+	w := newWorld(t, nil)
+	for w.backedUp = w.Now.Add(-time.Hour); w.Recorded.Phase != v1alpha1.RestorePhaseFilling; {
+		w.step()
+	}
+	if got := reporting.TimeOf(w.Recorded.DataTime); !got.Equal(w.backedUp) {
+		t.Errorf("got %v, want %v", got, w.backedUp)
+	}
+}

@@ -272,6 +272,9 @@ func (w *world) work() {
 		switch key.Kind {
 		case Check:
 			agent.Checked = &task.Checked{Target: w.target}
+			if !w.backedUp.IsZero() {
+				agent.Checked.Time = w.backedUp.Add(time.Duration(key.Index) * time.Minute) // The archive has advanced.
+			}
 		case Examine:
 			agent.Survivor = &task.Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
 			if w.damage != nil {
