@@ -83,7 +83,7 @@ func expireLeases(tx *bbolt.Tx, age time.Duration) (int64, error) {
 	}
 	for i, key := range keys {
 		tombstone, err := proto.Marshal(&mvccpb.KeyValue{Key: key})
-		if err = errors.Join(err, tx.Bucket(KeyBucket).Put(RowName(last+1, int64(i), true), tombstone)); err != nil {
+		if err := errors.Join(err, tx.Bucket(KeyBucket).Put(RowName(last+1, int64(i), true), tombstone)); err != nil {
 			return 0, err
 		}
 	}

@@ -60,7 +60,7 @@ func (c Cluster) AwaitsStore() bool {
 	return wanted && c.Status.ClusterID == "" && c.RestoredClusterID() == "" && c.Recovery().InitialData == ""
 }
 
-// RequiresBootstrap reports whether the spec asks for the data of spec.bootstrap, and not for the latest that there is.
+// RequiresBootstrap reports whether the spec requests the data of spec.bootstrap, and not the latest that there is.
 func (c Cluster) RequiresBootstrap() bool {
 	return c.Spec.Bootstrap != nil && (c.Spec.Backup == nil || c.Spec.Backup.InitialData != v1alpha1.InitialDataLatest)
 }

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/etcd"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -136,8 +137,8 @@ func (w *Executor) stopCluster(ctx context.Context, o Observed, freeze bool) err
 }
 
 // stopQuickly deletes the pods of a cluster that is being stopped, with the shortest grace period that is no force deletion.
-// A graceful shutdown only helps clients while other members serve, and takes up to nine seconds when all stop at once. This has
-// to precede the StatefulSets' deletion, because a kubelet does not shorten a termination that it has begun.
+// A graceful shutdown only helps clients while other members serve, and takes up to nine seconds when all stop together. This has
+// to precede the StatefulSets' deletion, because a kubelet does not shorten a termination that is in progress.
 func (w *Executor) stopQuickly(ctx context.Context, pods []corev1.Pod) {
 	var deletions together.Group
 	for i := range pods {
@@ -175,6 +176,8 @@ func (w *Executor) makeSafetyBackup(ctx context.Context, o Observed, name string
 	if o.Target.Cluster.Spec.Backup == nil {
 		// To where the restored one is.
 		backup.Spec.Store, backup.Spec.Encryption = o.Target.Backup.Store(), o.Target.Backup.Status.Encryption
+	} else if !catalog.EncryptionProblem(o.Target.Cluster).IsZero() && o.Target.Backup.EtcdBackup != nil {
+		backup.Spec.Encryption = o.Target.Backup.Status.Encryption // Without one, the backup and its restore wait.
 	}
 	return w.Create(ctx, backup)
 }

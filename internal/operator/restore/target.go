@@ -76,9 +76,7 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 	if revives {
 		observed.Cluster.QuorumAnswers = r.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
-	mayRollBack := phase == v1alpha1.RestorePhaseComparing || phase == v1alpha1.RestorePhaseRestored
-	mayRefuseAuth := phase == v1alpha1.RestorePhaseChecking && c.Spec.Security.Auth.Mode == "" && observed.Cluster.Available
-	if stops && !revives || mayRollBack && observed.Recorded.EarlierAuthRevision != 0 || mayRefuseAuth {
+	if stops && !revives || observed.needsAuthRevision() {
 		observed.Cluster.Auth.Revision = etcd.AuthRevision(ctx, r.Endpoints(ctx, r.Reader, c))
 	}
 	noVolumes := observed.Cluster.AwaitsFirstData && phase != v1alpha1.RestorePhaseFilling
@@ -87,6 +85,14 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 		return nil
 	}
 	return r.places(ctx, c, observed)
+}
+
+// needsAuthRevision reports whether a rollback may keep the tokens, or a cluster without an auth mode may enforce authentication.
+func (o *Observed) needsAuthRevision() bool {
+	if phase := o.Recorded.Phase; phase == v1alpha1.RestorePhaseComparing || phase == v1alpha1.RestorePhaseRestored {
+		return o.Recorded.EarlierAuthRevision != 0
+	}
+	return o.Recorded.Phase == v1alpha1.RestorePhaseChecking && o.Cluster.Auth.Mode == "" && o.Cluster.Available
 }
 
 // clusterToRestore is what the EtcdCluster is like.

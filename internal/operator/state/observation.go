@@ -577,7 +577,7 @@ func (o Observation) AwaitsData() bool {
 	})
 }
 
-// RejectsEarlierData reports whether a new cluster must not start on the PVCs of an earlier one, because its spec asks for other data.
+// RejectsEarlierData reports whether a new cluster must not start on the PVCs of an earlier one, because its spec requests other data.
 // Members that already run are adopted regardless.
 func (o Observation) RejectsEarlierData() bool {
 	return o.Cluster.Spec.RequiresBootstrap && o.Cluster.Restored == "" &&

@@ -8,10 +8,12 @@ import (
 
 	"filippo.io/age"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 func retainsPVCs(spec *v1alpha1.EtcdClusterSpec) {
@@ -60,16 +62,24 @@ func TestRecreation_WithoutEncryptionStoresNothingUntilThatIsStated(t *testing.T
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.create(&corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: s.namespace, Name: "identity"},
+		StringData: map[string]string{task.KeyIdentity: identity.String()},
+	})
 	store := s.store()
 	encryption := func(recipients ...string) func(*v1alpha1.EtcdClusterSpec) {
 		return func(spec *v1alpha1.EtcdClusterSpec) {
-			spec.Backup.Encryption = &v1alpha1.BackupEncryption{Recipients: append([]string{}, recipients...)}
+			spec.Backup.Encryption = &v1alpha1.BackupEncryption{
+				Recipients: append([]string{}, recipients...), IdentitySecret: &v1alpha1.SecretName{Name: "identity"},
+			}
 		}
 	}
 	backups := func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }
 	s.running(1, retainsPVCs, backups, encryption(identity.Recipient().String()))
 	s.sealed()
 	s.put("key", "secret")
+	s.backup("encrypted")
+	s.becomes("encrypted", "Completed", "Complete", metav1.ConditionTrue)
 
 	s.recreate(retainsPVCs, backups, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Continuous = &v1alpha1.ContinuousBackup{} })
 	s.availableWith(1)
@@ -82,6 +92,11 @@ func TestRecreation_WithoutEncryptionStoresNothingUntilThatIsStated(t *testing.T
 			t.Fatalf("an archiver runs without encryption: %v", err)
 		}
 		time.Sleep(2 * time.Second)
+	}
+	// The safety backup gets the encryption of the restored one, so a restore does not wait for it.
+	s.kubectlEtcd("restore", "demo", "--backup", "encrypted", "--name", "undo", "--wait")
+	if safety := s.becomes("undo-safety", "Completed", "Complete", metav1.ConditionTrue); safety.Status.Encryption == nil {
+		t.Error("the safety backup is not encrypted")
 	}
 	s.change(encryption())
 	s.becomes("plain", "Completed", "Complete", metav1.ConditionTrue)

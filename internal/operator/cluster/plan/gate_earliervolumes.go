@@ -54,10 +54,8 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 		return Plan{Progress: Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: AwaitingOldPVCs, Name: strings.Join(leaving, ", ")}}, true
 	case len(unlabeled) > 0:
 		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s have the names of this cluster's PVCs but not its labels, and may contain data. %s", strings.Join(unlabeled, ", "), retainedDataAdvice)}}, true
-	case len(data) > 0 && v.RejectsEarlierData():
-		return Plan{Blocked: bootstrapConflict(v, data)}, true
 	case len(data) > 0:
-		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster. %s", strings.Join(data, ", "), v.Cluster.Name, retainedDataAdvice)}}, true
+		return Plan{Blocked: reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: describeEarlierData(v, data)}}, true
 	case len(unused.Actions) > 0:
 		unused.Progress = Progress{Reason: v1alpha1.ReasonCleaningUp, Activity: DeletingUnboundPVCs}
 		return unused, true
@@ -65,13 +63,17 @@ func earlierVolumes(v *state.View) (Plan, bool) {
 	return Plan{}, false
 }
 
-// bootstrapConflict names the ways to either data. The first of each can be a commit.
-func bootstrapConflict(v *state.View, pvcs []string) reporting.Problem {
-	return reporting.Problem{Reason: v1alpha1.ReasonDataVolumesExist, Message: fmt.Sprintf(
-		"PVCs %s have the data of an earlier cluster with this name, but spec.bootstrap asks for other data"+
-			"\nTo continue with the data on the PVCs, remove spec.bootstrap"+
-			"\nTo start from spec.bootstrap, give the cluster another name, or delete the PVCs and their data: %s",
-		strings.Join(pvcs, ", "), kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", pvcs...))}
+// describeEarlierData explains why a new cluster does not start on these PVCs, and names the ways out.
+func describeEarlierData(v *state.View, pvcs []string) string {
+	names := strings.Join(pvcs, ", ")
+	if !v.RejectsEarlierData() {
+		return fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster. %s",
+			names, v.Cluster.Name, retainedDataAdvice)
+	}
+	return fmt.Sprintf("PVCs %s have the data of an earlier cluster with this name, but spec.bootstrap requests other data"+
+		"\nTo continue with the data on the PVCs, remove spec.bootstrap"+
+		"\nTo start from spec.bootstrap, give the cluster another name, or delete the PVCs and their data: %s",
+		names, kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", pvcs...))
 }
 
 // copiedVolumes tells of claims with a copy of the data of another cluster, which exists.

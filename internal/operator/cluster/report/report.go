@@ -69,11 +69,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	}
 	progress.Message += defragmentationNotice(progress, r.Members) + waitingRequests(v, p, degradation.Status == reporting.True)
 	r.QuorumLostSince = reporting.TimeTo(quorumLostSince(v, p, availability))
-	r.SetCondition(availability, old, v.Now)
-	if r.FirstAvailableAt = old.FirstAvailableAt; r.FirstAvailableAt == nil && availability.Status == reporting.True {
-		since, _ := r.Condition(v1alpha1.ConditionAvailable)
-		r.FirstAvailableAt = &since.LastTransitionTime
-	}
+	reportAvailability(v, availability, &r)
 	r.SetCondition(progress, old, v.Now)
 	r.SetCondition(degradation, old, v.Now)
 	if len(v.Planes) > 0 {
@@ -95,6 +91,15 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	r.Incidents = trackIncidents(old, withoutExpectedProblems(v, r), v.Cluster.Spec.Size, v.Now)
 	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return keepFigures(r, old, v.Now, v.FleetSize)
+}
+
+// reportAvailability sets the condition Available, and records when it was first true.
+func reportAvailability(v *state.View, availability reporting.Condition, r *state.Report) {
+	r.SetCondition(availability, v.Cluster.Recorded, v.Now)
+	if r.FirstAvailableAt = v.Cluster.Recorded.FirstAvailableAt; r.FirstAvailableAt == nil && availability.Status == reporting.True {
+		since, _ := r.Condition(v1alpha1.ConditionAvailable)
+		r.FirstAvailableAt = &since.LastTransitionTime
+	}
 }
 
 // lastReport is that of a cluster that is being deleted, of which nothing is observed any more.

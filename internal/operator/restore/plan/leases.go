@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -22,7 +23,11 @@ func (o Observation) recordRollBackLeaseTime(r *Report) {
 		claim := o.Claims[member]
 		return claim.ClusterID != "" && claim.ClusterID != r.ClusterID && !o.isLost(member)
 	})
-	if o.served() && !o.Cluster.NeverRan && o.Recorded.EarlierRevision > 0 && !marked {
+	ran := o.served() && !o.Cluster.NeverRan
+	if o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack {
+		ran = o.Recorded.LeasesExpiredAt != nil // It is recorded again when the members stop.
+	}
+	if ran && o.Recorded.EarlierRevision > 0 && !marked {
 		r.LeasesExpiredAt = reporting.TimeTo(o.Now)
 	}
 }

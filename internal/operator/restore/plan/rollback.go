@@ -62,9 +62,8 @@ func (o Observation) rollBack(d *Decision, why string) {
 		o.keepNotes(d)
 		return
 	case o.Cluster.StoppedFor == "":
-		if d.Actions = append(d.Actions, StopCluster{}); o.Recorded.LeasesExpiredAt != nil {
-			o.recordRollBackLeaseTime(&d.Report) // The restored data was in use until now.
-		}
+		d.Actions = append(d.Actions, StopCluster{})
+		o.recordRollBackLeaseTime(&d.Report)
 		say("waiting for all members to stop")
 		return
 	case !o.Cluster.Stopped:
