@@ -399,7 +399,7 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Digest string `json:"digest,omitempty"`
 
-	// DataTime is when the restored data was backed up or imported, or until when its archive shows it to have been current. For a survivor, it is when the quorum was lost.
+	// DataTime is when the restored data was backed up or imported, or a time at which its archive shows it to have been current. For a survivor, it is when the quorum was lost.
 	// +optional
 	DataTime *metav1.Time `json:"dataTime,omitempty"`
 

@@ -719,8 +719,8 @@ spec:
                 x-kubernetes-list-type: map
               dataTime:
                 description: DataTime is when the restored data was backed up or imported,
-                  or until when its archive shows it to have been current. For a survivor,
-                  it is when the quorum was lost.
+                  or a time at which its archive shows it to have been current. For
+                  a survivor, it is when the quorum was lost.
                 format: date-time
                 type: string
               digest:
