@@ -147,7 +147,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 }
 
 // replay adds the archived changes, if any, to the database of the base. It returns until when the result was current: the
-// given time, or that of an earlier next change.
+// given time, or the time of the next change if that is earlier.
 func (r *restoreSource) replay(ctx context.Context, database string, until time.Time) (time.Time, error) {
 	if r.since == nil {
 		return until, nil

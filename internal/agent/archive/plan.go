@@ -73,7 +73,7 @@ func (r Recovery) Time() time.Time {
 // an idle cluster is archived.
 func (r Recovery) CurrentUntil() time.Time { return cmp.Or(r.idleUntil, r.Time()) }
 
-// Clamp limits a time until which the data is said to have been current to what the archive allows. Segments that are stored
+// Clamp lowers a time at which the data was supposedly current, if the archive has a later revision by then. Segments that are stored
 // after that time do not change the result.
 func (r Recovery) Clamp(until time.Time) time.Time {
 	if !r.changedBy.IsZero() && r.changedBy.Before(until) {

@@ -428,6 +428,8 @@ func TestOtherKindsAccepted(t *testing.T) {
 		"a restore in few words":              {kind: "EtcdRestore", spec: restoreOf("")},
 		"a restore with all that there is":    {kind: "EtcdRestore", spec: restoreOf("pointInTime: '2026-03-01T10:15:30.500000+02:00', bumpRevision: 0, safetyBackup: Skip, completion: Manual, " + agent)},
 		"a restore to a revision":             {kind: "EtcdRestore", spec: restoreOf("revision: 1000000000000000, bumpRevision: 1000000000000")},
+		"a restore created with Confirm":      {kind: "EtcdRestore", spec: restoreOf("completion: Confirm")},
+		"a restore created with RollBack":     {kind: "EtcdRestore", spec: restoreOf("completion: RollBack")},
 		"a restore that is confirmed":         {kind: "EtcdRestore", spec: restoreOf("completion: Manual"), status: "phase: Restored", changed: restoreOf("completion: Confirm")},
 		"a restore that is rolled back":       {kind: "EtcdRestore", spec: restoreOf(""), status: "phase: Filling", changed: restoreOf("completion: RollBack")},
 		"a restore that was confirmed":        {kind: "EtcdRestore", spec: restoreOf("completion: Manual"), status: "phase: Completed", changed: restoreOf("completion: Confirm")},

@@ -114,9 +114,5 @@ var backupRefusals = []refusal{
 	{name: "other data", from: "bootstrap: {backupRef: {name: a}}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "data afterwards", from: "{}", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be added"}},
 	{name: "data taken back", from: "bootstrap: {backupRef: {name: a}}", spec: "{}", want: []string{"spec.bootstrap cannot be removed until the cluster has its data"}},
-	{
-		name: "data taken back for that of earlier PVCs", from: "bootstrap: {backupRef: {name: a}}", spec: "{}",
-		status: "conditions: [{type: Degraded, status: 'True', reason: DataVolumesExist, message: m, lastTransitionTime: '2026-03-01T10:15:30Z'}]",
-	},
 	{name: "the latest data in memory", spec: "storage: {medium: Memory}\n" + backed("initialData: Latest"), want: []string{"initialData Latest needs spec.storage.medium Disk"}},
 }

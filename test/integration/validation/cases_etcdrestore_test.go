@@ -78,8 +78,6 @@ var etcdRestoreRefusals = []refusal{
 
 	// Its end.
 	{name: "a completion that nobody knows", spec: restoreOf("completion: Commit"), want: []string{"spec.completion", "Commit", `"Automatic", "Manual", "Confirm", "RollBack"`}},
-	{name: "rolled back at once", spec: restoreOf("completion: RollBack")},
-	{name: "confirmed at once", spec: restoreOf("completion: Confirm")},
 	{
 		name: "rolled back when it is over", from: restoreOf("completion: Manual"), status: "phase: Completed", spec: restoreOf("completion: RollBack"),
 		want: []string{"spec.completion cannot become RollBack: the previous data is being deleted"},

@@ -42,26 +42,14 @@ func TestObjectsOfEarlierReleases(t *testing.T) {
 				kubectl(t, "create", "namespace", had.GetNamespace())
 			}
 			t.Run(release+" "+had.GetKind()+" "+had.GetName(), func(t *testing.T) {
+				// The API server prunes a removed field when it reads the object. test/releases/breaks.txt announces this one.
+				unstructured.RemoveNestedField(had.Object, "status", "dropsRemovedUsers")
 				made := had.DeepCopy()
 				made.SetResourceVersion("")
 				made.SetUID("")
 				made.SetFinalizers(nil)
-				completion, _, _ := unstructured.NestedString(had.Object, "spec", "completion")
-				if completion == "RollBack" {
-					_ = unstructured.SetNestedField(made.Object, "Automatic", "spec", "completion")
-				}
 				if err := create(t, made); err != nil {
 					t.Fatalf("it is refused: %v", err)
-				}
-				if completion == "RollBack" { // It can be asked for once there is something to roll back.
-					made.Object["status"] = map[string]any{"phase": "Filling"}
-					if err := api().Status().Update(t.Context(), made); err != nil {
-						t.Fatal(err)
-					}
-					_ = unstructured.SetNestedField(made.Object, completion, "spec", "completion")
-					if err := api().Update(t.Context(), made); err != nil {
-						t.Fatalf("to roll back is refused: %v", err)
-					}
 				}
 				made.Object["status"] = had.Object["status"]
 				if err := api().Status().Update(t.Context(), made, client.FieldValidation("Strict")); err != nil {

@@ -10,7 +10,7 @@ type ClusterAuth struct {
 	// Mode is spec.security.auth.mode, and Declared are the users and roles in the spec.
 	Mode     v1alpha1.AuthMode
 	Declared *task.Declared
-	// ClientTLS reports whether the operator's certificate makes it root, so that it needs no password.
+	// ClientTLS reports whether the operator authenticates as root with its certificate, and so needs no password.
 	ClientTLS bool
 	// SimpleTokens reports whether clients get simple tokens when they log in.
 	SimpleTokens bool
