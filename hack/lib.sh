@@ -148,3 +148,10 @@ write_results() {
   mkdir -p "$results"
   { echo '['; sed '$!s/$/,/; s/^/  /'; echo ']'; } >"$results/$1.json"
 }
+
+# install_from_conda_forge NAME PACKAGE...: installs the packages into build/NAME once. Without micromamba, their tests are skipped.
+install_from_conda_forge() {
+  [[ ! -e $root/build/$1/complete ]] && command -v micromamba >/dev/null || return 0
+  rm -rf "$root/build/$1"
+  micromamba create --yes --quiet --prefix "$root/build/$1" --override-channels --channel conda-forge "${@:2}" && touch "$root/build/$1/complete"
+}

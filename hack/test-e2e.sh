@@ -20,10 +20,9 @@ if [[ ${PROVIDER:-local} == local ]] && ((EUID == 0)) && command -v apt-get >/de
   # urllib3 only recommends python3-idna, but needs it for TLS.
   hack/local/install-packages.sh e2fsprogs jq strace patroni python3-etcd python3-etcd3 python3-idna postgresql
 fi
-# The specs with Helm 3 are among the slow variants.
-if [[ ${SWEEP:-} == full || $* == *helm* ]] && [[ ! -x build/helm3/bin/helm ]] && command -v micromamba >/dev/null; then
-  micromamba create --yes --quiet --prefix "$root/build/helm3" --override-channels --channel conda-forge kubernetes-helm=3
-fi
+# The specs with Helm 3 are among the slow variants, and those with Argo CD are not in the gate.
+[[ ${SWEEP:-} != full && $* != *helm* ]] || install_from_conda_forge helm3 kubernetes-helm=3
+[[ ${TEST_SET:-} == gate || $* == --label-filter=quick ]] || install_from_conda_forge argocd argocd-cli=3.4 redis-server kubernetes-helm=3
 # Slow variants run only with SWEEP=full, or if a --label-filter argument replaces this one.
 filter='!sweep'
 [[ ${SWEEP:-} != full ]] || filter=

@@ -86,6 +86,7 @@ run() {
       ;;
     sim) go_test sim ./test/sim/... ;;
     integration)
+      install_from_conda_forge helm3 kubernetes-helm=3
       hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin operator && test_other_modules &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;

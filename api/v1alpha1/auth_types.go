@@ -19,7 +19,6 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.users) || self.users.all(u, !has(u.roles) || sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles))`,messageExpression=`'users: %s have roles that spec.security.auth.roles does not declare; declare them (root is built in)'.format([self.users.filter(u, has(u.roles) && !sets.contains(['root'] + (has(self.roles) ? self.roles.map(d, d.name) : []), u.roles)).map(u, u.name)])`
 // +kubebuilder:validation:XValidation:rule=`has(self.mode) || !has(oldSelf.mode) || oldSelf.mode != 'Enabled'`,message=`authentication is enabled: add "mode: Enabled" to spec.security.auth to keep it, or "mode: Disabled" to turn it off`,fieldPath=".mode",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.mode) || (!has(self.users) || size(self.users) == 0 || oldSelf.hasValue() && has(oldSelf.value().users) && oldSelf.value().users == self.users) && (!has(self.roles) || size(self.roles) == 0 || oldSelf.hasValue() && has(oldSelf.value().roles)) && (!has(self.rootSecret) || oldSelf.hasValue() && has(oldSelf.value().rootSecret) && oldSelf.value().rootSecret == self.rootSecret)`,message=`users, roles and rootSecret have no effect without a mode: add "mode: Enabled" to spec.security.auth, or "mode: Disabled" to leave the cluster open`,fieldPath=".mode",reason=FieldValueRequired,optionalOldSelf=true
-// +kubebuilder:validation:XValidation:rule=`has(self.rootSecret) || !has(oldSelf.rootSecret) || !has(self.mode) || self.mode != 'Enabled' || !has(oldSelf.mode) || oldSelf.mode != 'Enabled'`,messageExpression=`'the root password is in Secret %s: add "rootSecret: {name: %s, key: %s}" to spec.security.auth to keep it, or name another Secret'.format([oldSelf.rootSecret.name, oldSelf.rootSecret.name, has(oldSelf.rootSecret.key) ? oldSelf.rootSecret.key : 'password'])`,fieldPath=".rootSecret",reason=FieldValueRequired
 type AuthSpec struct {
 	// Mode is Disabled (every client that can connect has full access) or Enabled. It can be changed on a running cluster.
 	// Disabling it removes the users and roles that the operator created. Unset means Disabled, but it must be set together with
@@ -28,7 +27,7 @@ type AuthSpec struct {
 	Mode AuthMode `json:"mode,omitempty"`
 
 	// RootSecret contains the root password. Defaults to a generated Secret <cluster>-root. Changing the Secret
-	// changes the password in etcd. The field cannot be removed while authentication stays enabled.
+	// changes the password in etcd. Unless it names the default, the field cannot be removed while authentication stays enabled.
 	// +optional
 	RootSecret *AuthSecret `json:"rootSecret,omitempty"`
 

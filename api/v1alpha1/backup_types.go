@@ -45,7 +45,7 @@ type BackupSpec struct {
 	Verification BackupVerification `json:"verification,omitzero"`
 
 	// Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
-	// +kubebuilder:default={keepLast: 7}
+	// +kubebuilder:default={keepLast: 7, keepDaily: 7}
 	// +optional
 	Retention BackupRetention `json:"retention,omitzero"`
 

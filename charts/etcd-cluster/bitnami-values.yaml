@@ -4,7 +4,7 @@
 
 applied: [global, enabled, nameOverride, fullnameOverride, existingCluster, replicaCount, version, clusterDomain,
   auth.rbac.create, auth.rbac.enabled, auth.rbac.rootPassword, auth.rbac.existingSecret, auth.rbac.existingSecretPasswordKey,
-  auth.client.secureTransport, auth.client.enableAuthentication, auth.peer.secureTransport,
+  auth.client.secureTransport, auth.client.enableAuthentication, auth.peer.secureTransport, auth.token.ttl,
   persistence.enabled, persistence.size, persistence.storageClass, persistence.labels, persistence.annotations,
   service.type, service.annotations, service.port, pdb.create, autoCompactionMode, autoCompactionRetention, extraEnvVars,
   commonLabels, podLabels, podAnnotations, resources, nodeSelector, tolerations, affinity, topologySpreadConstraints,
@@ -63,15 +63,13 @@ ignored:
   - because: Only the parent chart reads them.
     values: [name, prefix, timeout, auth.tls, localpvScConfig, persistence.reclaimPolicy]
 
-# The defaults in values.yaml that exist only for parent charts to read. They do not count as ignored values, which would
-# generate a root password. A value from the user still counts, so each default differs from what users write: ports are
-# strings, and maps are empty.
+# The defaults in values.yaml that exist only for parent charts to read. The notes do not list them as ignored. They do list
+# a value from the user, so each default differs from what users write: ports are strings, and maps are empty.
 placeholders:
   service.ports: {client: "2379", peer: "2380", metrics: "2381"}
   containerPorts: {client: "2379", peer: "2380", metrics: "2381"}
   service.nodePorts: {}
   service.headless: {}
-  auth.token: {}
   metrics: {}
   networkPolicy: {}
   startFromSnapshot: {}
@@ -200,7 +198,7 @@ rejected:
   - values: [auth.token.ttl]
     with: jwt
     set: spec.config.auth-token-ttl
-    note: That restarts running members. Helm applies Bitnami's default of 10m to a new cluster, but helm template and Argo CD cannot check whether it is new.
+    note: This applies only if that field or an `existingCluster` has a longer lifetime. The edit restarts running members.
     met: |
       {{- $seconds := (.spec.config | default dict) | dig "auth-token-ttl" 0 | int }}
       {{- $limit := include "etcd-cluster.flagValue" (list . "auth-token-ttl" .Values.auth.token.ttl) | default 600 | int }}

@@ -15,15 +15,16 @@ auth:
   rbac:
     # -- Require clients to log in, as `root` or as a user from `spec.security.auth.users`.
     create: true
-    # -- Password of `root`, stored in the Secret `<name>` under `etcd-root-password`. If empty, the operator generates one in `<name>-root` under `password`.
+    # -- Password of `root`, stored in the Secret `<name>` under `etcd-root-password`. If empty, it is [generated](#the-root-password).
     rootPassword: ""
     # -- Existing Secret with the password of `root`.
     existingSecret: ""
     # -- Key of the password in that Secret.
     existingSecretPasswordKey: etcd-root-password
   client:
-    # -- Require TLS from clients. Their certificate and the CA are in the Secret `<name>-client-tls`.
-    secureTransport: false
+    # -- (bool) Require TLS from clients. Their certificate and the CA are in the Secret `<name>-client-tls`.
+    # @default -- `false`; an upgrade [turns TLS off](#rollbacks-and-omitted-values) only if you set it
+    secureTransport: null
     # -- (bool) With TLS, require a client certificate. Bitnami's default is `false`.
     # @default -- `true`; an `existingCluster` keeps its setting
     enableAuthentication: "true"
@@ -31,7 +32,7 @@ auth:
     # -- (bool) Use mutual TLS between members.
     # @default -- `true`; an `existingCluster` keeps its setting
     secureTransport: null
-  # @ignored
+  # -- `ttl` sets the lifetime of JWTs, such as `10m`. A change restarts the members.
   token: {}
 
 persistence:

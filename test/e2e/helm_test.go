@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -17,6 +18,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
@@ -113,6 +115,9 @@ func (r *helmRelease) fingerprint() map[string]any {
 	}
 	cluster, err := r.GetCluster(ctx, "demo")
 	Expect(err).NotTo(HaveOccurred())
+	// The cluster chart writes this default, so that Helm can roll back.
+	policy := &cluster.Spec.Security.NetworkPolicy
+	policy.Mode = cmp.Or(policy.Mode, v1alpha1.NetworkPolicyDisabled)
 	seen["cluster"], seen["spec"] = cluster.UID, cluster.Spec
 	return seen
 }

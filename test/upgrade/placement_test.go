@@ -41,6 +41,7 @@ func TestClusterChart_RefusesOnlySelectorsThatMissTheMembers(t *testing.T) {
 	create := func(documents []string) (objects, v1alpha1.EtcdClusterSpec) {
 		var cluster v1alpha1.EtcdCluster
 		check(yaml.Unmarshal([]byte(documents[len(documents)-1]), &cluster))
+		cluster.Spec.Security.Auth.RootSecret = nil // No member starts without that Secret.
 		created, _ := objects{}.simulate(nil, newCluster("first", must(json.Marshal(cluster.Spec))), 0)
 		return created, cluster.Spec
 	}

@@ -3,22 +3,6 @@
 {{- if lookup "v1" "Secret" .Release.Namespace "" }}true{{ end }}
 {{- end }}
 
-{{/*
-Applies Bitnami's default token lifetime, if that is known not to restart a member. Otherwise, etcd-cluster.checkValues rejects it.
-The arguments are the root context and the spec.
-*/}}
-{{- define "etcd-cluster.applyDefaultTTL" -}}
-{{- $root := first . }}
-{{- $auth := (last .).security.auth }}
-{{- if and (eq (toString ($root.Values.auth.token).ttl) "10m") (not $root.Values.existingCluster)
-  (eq (toString $auth.mode) "Enabled") (ne (toString ($auth.tokens).type) "Simple") }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace (include "etcd-cluster.name" $root) }}
-{{- if or (eq (dig "spec" "config" "auth-token-ttl" "" $live) "600") (and (not $live) (include "etcd-cluster.hasLookup" $root)) }}
-{{- $_ := merge (last .) (dict "config" (dict "auth-token-ttl" "600")) }}
-{{- end }}
-{{- end }}
-{{- end }}
-
 {{/* The clients that Bitnami's NetworkPolicy admits without allowExternal, as JSON. It has the context of an edit. */}}
 {{- define "etcd-cluster.policyClients" -}}
 {{- $policy := deepCopy .Values.networkPolicy }}

@@ -7,10 +7,7 @@
 {{- define "etcd-cluster.reject" -}}
 {{- $file := dict }}
 {{- range $path, $value := index . 1 }}
-{{- $keys := print (ternary "" (include "etcd-cluster.prefix" (first $)) (hasPrefix "global." $path)) $path | splitList "." }}
-{{- $map := $file }}
-{{- range initial $keys }}{{ $map = get (set $map . (get $map . | default dict)) . }}{{ end }}
-{{- $_ := set $map (last $keys) $value }}
+{{- include "etcd-cluster.setField" (list $file (print (ternary "" (include "etcd-cluster.prefix" (first $)) (hasPrefix "global." $path)) $path) $value) }}
 {{- end }}
 {{- if not $file }}{{ fail (last .) }}{{ end }}
 {{- fail (printf "%s\n\nMerge this edit into your values, or pass it as the last --values file and drop any --set of the same values:\n\n%s" (last .) (toYaml $file)) }}

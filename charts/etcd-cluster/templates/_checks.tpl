@@ -37,8 +37,3 @@
 {{- end }}
 {{- end }}
 {{- end }}
-
-{{/* Not empty if a new cluster may start with existing data. */}}
-{{- define "etcd-cluster.restoresData" -}}
-{{- if or .Values.spec.bootstrap (eq (toString (.Values.spec.backup).initialData) "Latest") }}true{{ end }}
-{{- end }}

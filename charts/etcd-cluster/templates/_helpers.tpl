@@ -28,48 +28,32 @@ release may get this definition: it has to work for any chart.
 {{- end }}
 
 {{/*
-Not empty if the chart has the Secret with the root password. A parent that was written for Bitnami's chart, and therefore passes values that
-this chart ignores, expects that Secret even if it sets no password.
+The Secret and key with the root password, as JSON. If the values name none, a cluster that Helm can read keeps the Secret that it has, and
+any other one gets the chart's Secret. A parent chart may pass a context that has only Values, Chart and Release.
 */}}
-{{- define "etcd-cluster.hasSecret" -}}
-{{- $rbac := .Values.auth.rbac }}
-{{- if and (include "etcd-cluster.auth" .) (not $rbac.existingSecret) }}
-{{- if $rbac.rootPassword }}true
-{{- else if not .Values.existingCluster }}
-{{- $secret := lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) }}
-{{- $generated := lookup "v1" "Secret" .Release.Namespace (printf "%s-root" (include "etcd-cluster.name" .)) }}
-{{- /* Removing auth.rbac.rootPassword keeps the password that it has set. */}}
-{{- $inUse := and (eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $secret) .Release.Name)
-  (eq (dig "metadata" "labels" "app.kubernetes.io/name" "" $secret) "etcd")
-  (eq (dig "spec" "security" "auth" "rootSecret" "name" "" (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .))) (include "etcd-cluster.fullname" .)) }}
-{{- if or $inUse (dig "metadata" "annotations" "etcd-cluster/generated" "" $secret) (and (include "etcd-cluster.ignoredValues" .) (not $generated)) }}true{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}
-
-{{/* Not empty if the operator generates the password in the chart's Secret. Without lookup, the chart would generate another one at each sync. */}}
-{{- define "etcd-cluster.operatorFillsSecret" -}}
-{{- $auth := (.Values.spec.security).auth | default dict }}
-{{- if and (include "etcd-cluster.hasSecret" .) (not .Values.auth.rbac.rootPassword) (ne (toString $auth.mode) "Disabled")
-  (eq (($auth.rootSecret).name | default (include "etcd-cluster.fullname" .)) (include "etcd-cluster.fullname" .))
-  (not (lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .))) (not (include "etcd-cluster.hasLookup" .)) }}true{{ end }}
-{{- end }}
-
-{{/* The Secret and key with the root password, as JSON. A parent chart may pass a context that has only Values, Chart and Release. */}}
 {{- define "etcd-cluster.rootSecret" -}}
 {{- $rbac := .Values.auth.rbac }}
+{{- $named := (((.Values.spec).security).auth).rootSecret | default dict }}
 {{- $secret := dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" }}
 {{- if $rbac.existingSecret }}
 {{- $name := toString $rbac.existingSecret }}
 {{- if contains "{{" $name }}{{ $name = tpl $name . }}{{ end }}
 {{- $secret = dict "name" $name "key" ($rbac.existingSecretPasswordKey | default $secret.key) }}
-{{- else if and .Files (not (include "etcd-cluster.hasSecret" .)) }}
-{{- $secret = dict "name" (printf "%s-root" (include "etcd-cluster.name" .)) }}
-{{- with .Values.existingCluster }}
-{{- $secret = dig "spec" "security" "auth" "rootSecret" $secret (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $.Release.Namespace .) }}
+{{- else if not $rbac.rootPassword }}
+{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) | dig "spec" "security" "auth" dict }}
+{{- $default := dict "name" (printf "%s-root" (include "etcd-cluster.name" .)) }}
+{{- if and $live.rootSecret (has $named.name (list nil $live.rootSecret.name)) }}{{ $secret = $live.rootSecret }}
+{{- else if or .Values.existingCluster $named.name (eq (toString $live.mode) "Enabled") }}{{ $secret = $default }}
 {{- end }}
 {{- end }}
-{{- mergeOverwrite $secret ((((.Values.spec).security).auth).rootSecret | default dict) | toJson }}
+{{- mergeOverwrite $secret $named | toJson }}
+{{- end }}
+
+{{/* Not empty if the password in the chart's Secret is generated. */}}
+{{- define "etcd-cluster.generatesPassword" -}}
+{{- $rbac := .Values.auth.rbac }}
+{{- if and (include "etcd-cluster.auth" .) (not (or $rbac.existingSecret $rbac.rootPassword .Values.existingCluster))
+  (eq (include "etcd-cluster.rootSecret" .) (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" | toJson)) }}true{{ end }}
 {{- end }}
 
 {{/* The Services of Bitnami's chart that the EtcdCluster does not have anyway, as JSON. The arguments are the root context and the aliases to keep. */}}

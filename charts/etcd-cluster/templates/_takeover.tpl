@@ -24,12 +24,14 @@ the takeover. The state is in an annotation of the cluster, so a failed upgrade 
 {{- end }}
 {{- $spec := deepCopy $base }}
 {{- include "etcd-cluster.applyChanges" (list $spec $state.values (merge $wanted (pick $state.values "version")) false) }}
-{{- /* The API server rejects an update that turns authentication off by omitting the mode. */}}
-{{- if and (($live.spec.security).auth).mode (eq $wanted.security.auth.mode "Disabled") }}
+{{- /* The API server rejects an update that turns authentication off by omitting the mode. An unset mode also keeps authentication that was enabled with etcdctl. */}}
+{{- $open := and (contains "QuorumServes" (toJson $live.status)) (not (contains "AuthNotManaged" (toJson $live.status))) }}
+{{- if and (or (($live.spec.security).auth).mode $open) (eq $wanted.security.auth.mode "Disabled") }}
 {{- $_ := merge $spec (dict "security" (dict "auth" (dict "mode" "Disabled"))) }}
 {{- end }}
 {{- $aliases := include "etcd-cluster.aliases" (list $root (dig "services" "aliases" list $base)) | fromJsonArray }}
 {{- $_ := set $object "spec" (mergeOverwrite $spec $password (dict "services" (dict "aliases" $aliases)) $root.Values.spec) }}
+{{- include "etcd-cluster.stateProtections" $ }}
 {{- include "etcd-cluster.checkOwnership" (list $live.metadata (merge $state.spec (deepCopy $base)) $spec) }}
 {{- $_ := set $object.annotations "etcd-cluster/takeover" (dict "values" $state.values "base" $base "spec" $spec | toJson) }}
 {{- end }}

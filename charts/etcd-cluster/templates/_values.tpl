@@ -1,8 +1,7 @@
 {{/* The value at a dotted path in a map, as JSON. It is empty if the value is unset or empty, but not if it is false or 0. */}}
 {{- define "etcd-cluster.valueAt" -}}
-{{- $value := first . }}
-{{- range splitList "." (last .) }}{{ $value = get (ternary $value dict (kindIs "map" $value)) . }}{{ end }}
-{{- if not (has (toJson $value) (list "null" `""` "[]" "{}")) }}{{ toJson $value }}{{ end }}
+{{- $json := include "etcd-cluster.fieldAt" . }}
+{{- if not (has $json (list `""` "[]" "{}")) }}{{ $json }}{{ end }}
 {{- end }}
 
 {{/* The values that have no effect, separated by commas. A parent chart may keep its own settings among those of its sub-chart. */}}

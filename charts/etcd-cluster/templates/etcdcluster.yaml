@@ -44,14 +44,13 @@
 {{- $_ := set $storage "medium" "Memory" }}
 {{- end }}
 
-{{- $rbac := $values.auth.rbac }}
 {{- $auth := dict "mode" (ternary "Disabled" "Enabled" (empty (include "etcd-cluster.auth" .))) }}
-{{- if and (include "etcd-cluster.auth" .) $rbac.existingSecret }}
-{{- $_ := set $auth "rootSecret" (dict "name" $rbac.existingSecret "key" ($rbac.existingSecretPasswordKey | default "etcd-root-password")) }}
-{{- else if include "etcd-cluster.hasSecret" . }}
-{{- $_ := set $auth "rootSecret" (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password") }}
+{{- $rootSecret := include "etcd-cluster.rootSecret" . | fromJson }}
+{{- /* etcd-cluster.stateProtections names the operator's default Secret. */}}
+{{- if and (include "etcd-cluster.auth" .) (not (deepEqual $rootSecret (dict "name" (print (include "etcd-cluster.name" .) "-root")))) }}
+{{- $_ := set $auth "rootSecret" $rootSecret }}
 {{- end }}
-{{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" $values.auth.client.secureTransport)) }}
+{{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" ($values.auth.client.secureTransport | default false))) }}
 {{- if and $values.auth.client.secureTransport (eq (toString $values.auth.client.enableAuthentication) "false")
   (ne (toString ((($values.spec.security).tls).client).mode) "Disabled") }}
 {{- $_ := set $tls.client "clientCertificates" "Disabled" }}
@@ -92,13 +91,17 @@
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
 {{- $placement := pick $values "affinity" "topologySpreadConstraints" | toJson }}
 {{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" dict }}
-{{- if include "etcd-cluster.operatorFillsSecret" . }}
+{{- if include "etcd-cluster.generatesPassword" . }}
 {{- $_ := set $object.annotations "etcd-cluster/generated-secret" (include "etcd-cluster.fullname" .) }}
 {{- end }}
-{{- include "etcd-cluster.applyDefaultTTL" (list . $object.spec) }}
+{{- $ttl := and ($values.auth.token).ttl (include "etcd-cluster.flagValue" (list . "auth-token-ttl" $values.auth.token.ttl)) }}
+{{- if and $ttl (eq (toString $auth.mode) "Enabled") (ne (toString ($auth.tokens).type) "Simple") }}
+{{- $_ := merge $object.spec (dict "config" (dict "auth-token-ttl" $ttl)) }}
+{{- end }}
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}
+{{- include "etcd-cluster.stateProtections" (list $object .) }}
 {{- include "etcd-cluster.checkValues" (list . $object.spec) }}
 {{- include "etcd-cluster.checkSelectors" (list . $object.spec $placement) }}
 {{- include "etcd-cluster.checkFlags" (list . $object.spec $config $values.extraEnvVars) }}

@@ -1,16 +1,19 @@
-{{- if include "etcd-cluster.hasSecret" . }}
-{{- $given := .Values.auth.rbac.rootPassword }}
-{{- $stored := dig "data" "etcd-root-password" "" (lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .)) }}
+{{- $rbac := .Values.auth.rbac }}
+{{- $generated := include "etcd-cluster.generatesPassword" . }}
+{{- if or $generated (and (include "etcd-cluster.auth" .) $rbac.rootPassword (not $rbac.existingSecret)) }}
 {{- $name := include "etcd-cluster.name" . }}
-{{- $secret := print (include "etcd-cluster.fullname" .) "-password" }}
-{{- $edit := dict "auth.rbac.existingSecret" $secret "auth.rbac.existingSecretPasswordKey" "etcd-root-password" }}
-{{- $advice := printf "set %sauth.rbac.rootPassword to it, or store it in Secret %s and use the edit" (include "etcd-cluster.prefix" .) $secret }}
-{{- if and (not $given) (not $stored) (lookup "v1" "Secret" .Release.Namespace (printf "%s-operator-auth" $name)) }}
-{{- include "etcd-cluster.reject" (list . $edit (printf "EtcdCluster %s has data with a root password that a generated one would replace: %s. If the data is gone, delete Secret %s-operator-auth" $name $advice $name)) }}
-{{- else if and (not $given) (not $stored) (include "etcd-cluster.restoresData" .) }}
-{{- include "etcd-cluster.reject" (list . $edit (print "the data from spec.bootstrap or spec.backup.initialData may have a root password that a generated one would replace: " $advice)) }}
+{{- $password := include "etcd-cluster.string" $rbac.rootPassword | b64enc }}
+{{- $stored := lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) | dig "data" "etcd-root-password" "" }}
+{{- $copy := lookup "v1" "Secret" .Release.Namespace (print $name "-root") | dig "data" "password" "" }}
+{{- if $generated }}{{ $password = $stored | default $copy }}{{ end }}
+{{- if and (not $password) (include "etcd-cluster.hasLookup" .) }}
+{{- /* The operator does not replace the root password of existing data with one that has this prefix. */}}
+{{- $hasData := or .Values.spec.bootstrap (eq (toString (.Values.spec.backup).initialData) "Latest")
+  (lookup "v1" "Secret" .Release.Namespace (print $name "-operator-auth")) }}
+{{- $password = print (ternary "" "provisional-" (empty $hasData)) (randAlphaNum 32) | b64enc }}
 {{- end }}
-{{- $empty := include "etcd-cluster.operatorFillsSecret" . }}
+{{- /* Without lookup, the chart would generate another password at each sync, so the operator does it once authentication is enabled. */}}
+{{- $hasKey := or $password (eq (toString ((.Values.spec.security).auth).mode) "Disabled") }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -18,21 +21,25 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "etcd-cluster.labels" . | nindent 4 }}
-  {{- if or (not $given) .Values.existingCluster }}
   annotations:
-    {{- if not $given }}
-    etcd-cluster/generated: "true"
-    {{- end }}
-    {{- if $empty }}
+    {{- if $hasKey }}
+    # Argo CD then deletes this Secret only after the EtcdCluster.
+    argocd.argoproj.io/sync-wave: "-1"
+    {{- else }}
     # Argo CD then neither applies nor prunes this Secret, so a password that is already there stays.
     argocd.argoproj.io/hook: Skip
     {{- end }}
-    # The PVCs outlive the release, and their data needs this password.
+    {{- if $generated }}
+    etcd-cluster/generated: "true"
+    {{- end }}
+    {{- /* The operator's copy stays with the PVCs. Helm 3 cannot roll back to a revision whose Secret it has kept. */}}
+    {{- if or .Values.existingCluster (and $generated $stored (ne $stored $copy)) }}
+    # The data outlives the release, and needs this password.
     helm.sh/resource-policy: keep
-  {{- end }}
+    {{- end }}
 type: Opaque
-{{- if not $empty }}
+{{- if $hasKey }}
 data:
-  etcd-root-password: {{ ternary ($stored | default (randAlphaNum 32 | b64enc)) (include "etcd-cluster.string" $given | b64enc) (empty $given) | quote }}
+  etcd-root-password: {{ quote $password }}
 {{- end }}
 {{- end }}

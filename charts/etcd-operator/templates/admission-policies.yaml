@@ -26,7 +26,7 @@ spec:
     - expression: "!has(oldObject.spec.deletionProtection) || oldObject.spec.deletionProtection != 'Enabled' || namespaceObject.status.phase == 'Terminating'"
       messageExpression: >-
         'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name +
-        ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first'
+        ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first, with kubectl if your GitOps tool no longer syncs it'
     # While a restore has stopped the members, some volumes have the restored data and others the previous data. No cluster could start on them.
     - expression: >-
         variables.restore == '' ||
@@ -218,12 +218,12 @@ spec:
       expression: >-
         oldObject == null || oldObject.type == 'kubernetes.io/basic-auth' && has(oldObject.metadata.labels)
         && 'etcd.etcd.io/cluster' in oldObject.metadata.labels
-    # The cluster chart's root password is written once: into a new Secret, or into the empty one that the chart has marked.
+    # The cluster chart's root password is written only into a new Secret, or into one that the chart has marked as generated.
     - name: chartPassword
       expression: >-
         object.type == 'Opaque' && has(object.data) && size(object.data) == 1 && 'etcd-root-password' in object.data
         && object.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true'
-        && (oldObject == null || !has(oldObject.data) && oldObject.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true')
+        && (oldObject == null || oldObject.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true')
     - name: tokenKey
       expression: object.type == 'Opaque' && object.metadata.name.endsWith('-token-key')
     # The certificate of the webhook belongs to no object.

@@ -1,7 +1,9 @@
 package auth
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -9,59 +11,116 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// Without Helm's lookup function, the cluster chart would render another root password at each sync. It therefore lets
-// the operator generate the password, in the Secret and key that parents of Bitnami's chart read.
+// A root password that the cluster chart generates is in two Secrets: the chart's, which the spec names and parents of Bitnami's chart
+// read, and <cluster>-root. The operator keeps them equal. It also generates the password if the chart cannot, as under Argo CD.
 const (
-	// chartSecretAnnotation on an EtcdCluster names that Secret.
+	// chartSecretAnnotation on an EtcdCluster names the chart's Secret.
 	chartSecretAnnotation = "etcd-cluster/generated-secret" //nolint:gosec // It is a name.
 	// chartGeneratedAnnotation marks the Secret itself.
 	chartGeneratedAnnotation = "etcd-cluster/generated"
-	chartPasswordKey         = "etcd-root-password" //nolint:gosec // It is a name.
+	// chartPasswordKey has the password in the chart's Secret. In <cluster>-root it has the last one that both had, which shows the side that changed.
+	chartPasswordKey = "etcd-root-password" //nolint:gosec // It is a name.
+	// provisionalPrefix marks a password that Helm has generated for a cluster that may get existing data.
+	provisionalPrefix = "provisional-"
 )
 
-// HasChartSecret reports whether the cluster chart leaves the password in spec.security.auth.rootSecret to the operator.
+// HasChartSecret reports whether spec.security.auth.rootSecret has a generated password of the cluster chart.
 func HasChartSecret(c resources.Cluster) bool {
 	root := c.Names().RootPassword()
 	return root.Key == chartPasswordKey && root.Name == c.Annotations[chartSecretAnnotation]
 }
 
-// chartSecretDue reports whether the Secret is missing, or is the empty one that the chart renders.
-func chartSecretDue(secret *corev1.Secret) bool {
-	return secret == nil || len(secret.Data) == 0 && secret.Annotations[chartGeneratedAnnotation] == "true"
+// chartSecrets are the two Secrets. Each is nil if it does not exist, and root also if it belongs to another object.
+type chartSecrets struct {
+	chart, root *corev1.Secret
+	rootIsTaken bool
 }
 
-// checkChartSecret records whether the root Secret, which has been read, needs a password or has a generated one.
-func (a *State) checkChartSecret(c resources.Cluster) {
+func readChartSecrets(ctx context.Context, live client.Reader, c resources.Cluster, chart *corev1.Secret) (chartSecrets, error) {
+	root, problem, err := ReadAuthSecret(ctx, live, c, c.Names().DefaultRootSecret())
+	return chartSecrets{chart, root, !problem.IsZero()}, err
+}
+
+func chartPassword(secret *corev1.Secret) string {
+	if secret == nil {
+		return ""
+	}
+	return string(secret.Data[chartPasswordKey])
+}
+
+// wanted returns the password that both Secrets should have, or "" for a new one, and whether they need a write.
+func (s chartSecrets) wanted(c resources.Cluster) (password string, due bool) {
+	inChart, inRoot, last := chartPassword(s.chart), Password(s.root), chartPassword(s.root)
+	switch {
+	case s.chart != nil && s.chart.Annotations[chartGeneratedAnnotation] != "true":
+		return "", false
+	case s.chart == nil && c.Annotations["meta.helm.sh/release-name"] != "":
+		return "", false // Helm would refuse to adopt it. Its next upgrade creates the Secret again.
+	case inChart == "":
+		return inRoot, true
+	case s.rootIsTaken, !usable([]byte(inChart)):
+		return "", false
+	case last == "" && inRoot != "" && inRoot != inChart && s.isGenerated():
+		return "", false // They were never equal, and either may have the only copy of the data's password.
+	case inChart == last && inRoot != "":
+		return inRoot, inRoot != inChart || AuthSecretDue(c, s.root)
+	}
+	return inChart, true
+}
+
+// isGenerated reports whether the password must not replace one that the data has, because the user has chosen it in neither Secret.
+func (s chartSecrets) isGenerated() bool {
+	password := chartPassword(s.chart)
+	chosenInRoot := Password(s.root) == password && password != "" && !isGenerated(s.root, KeyPassword)
+	return strings.HasPrefix(password, provisionalPrefix) || password != "" && isGenerated(s.chart, chartPasswordKey) && !chosenInRoot
+}
+
+// checkChartSecret records whether the root Secret, which has been read, needs a write or has a generated password.
+func (a *State) checkChartSecret(ctx context.Context, live client.Reader, c resources.Cluster) error {
 	name := c.Names().RootPassword().Name
-	switch secret := a.secrets[name]; {
-	case !HasChartSecret(c):
-	case a.Wanted && chartSecretDue(secret):
+	secrets, err := readChartSecrets(ctx, live, c, a.secrets[name])
+	if _, due := secrets.wanted(c); due && a.Wanted {
 		a.SecretsDue = append(a.SecretsDue, name)
-	case a.Passwords[state.RootUser] != "" && isGenerated(secret, chartPasswordKey):
+	}
+	if secrets.isGenerated() {
 		a.GeneratedRoot = name
 	}
+	return err
 }
 
-// writeChartSecret generates the password. The Secret has no owner, because the PVCs may outlive the cluster.
-func writeChartSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, name string) error {
-	before := &corev1.Secret{}
-	exists, err := kube.Read(ctx, w.Live, client.ObjectKey{Namespace: c.Namespace, Name: name}, before)
-	data := map[string][]byte{chartPasswordKey: []byte(randomSecret())}
+// writeChartSecrets gives both Secrets the same password. The chart's Secret has no owner, because the PVCs may outlive the cluster.
+func writeChartSecrets(ctx context.Context, w *kube.Writer, c resources.Cluster, name string) error {
+	chart := &corev1.Secret{}
+	exists, err := kube.Read(ctx, w.Live, client.ObjectKey{Namespace: c.Namespace, Name: name}, chart)
+	if err != nil {
+		return err
+	} else if !exists {
+		chart = nil
+	}
+	secrets, err := readChartSecrets(ctx, w.Live, c, chart)
+	password, due := secrets.wanted(c)
+	password = cmp.Or(password, randomSecret())
+	data := map[string][]byte{chartPasswordKey: []byte(password)}
 	switch {
 	case err != nil:
-		return err
+	case !due:
+		err = &kube.StaleError{What: "Secret " + name + " is already up to date"}
 	case !exists:
-		return w.Create(ctx, &corev1.Secret{Type: corev1.SecretTypeOpaque, Data: data, ObjectMeta: metav1.ObjectMeta{
+		err = w.Create(ctx, &corev1.Secret{Type: corev1.SecretTypeOpaque, Data: data, ObjectMeta: metav1.ObjectMeta{
 			Namespace: c.Namespace, Name: name, Labels: c.Names().KeptLabels(),
 			Annotations: map[string]string{chartGeneratedAnnotation: "true"},
 		}})
-	case !chartSecretDue(before):
-		return &kube.StaleError{What: "Secret " + name + " is already up to date"}
+	case chartPassword(chart) != password:
+		filled := chart.DeepCopy()
+		filled.Data = data
+		err = w.Patch(ctx, chart, filled)
 	}
-	filled := before.DeepCopy()
-	filled.Data = data
-	return w.Patch(ctx, before, filled)
+	if err != nil || secrets.rootIsTaken {
+		return err
+	}
+	root := AuthSecret(c, c.Names().DefaultRootSecret(), password)
+	root.Data[chartPasswordKey] = data[chartPasswordKey]
+	return w.WriteSecret(ctx, root, secrets.root)
 }

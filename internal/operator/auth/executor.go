@@ -25,7 +25,7 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 		return writeTokenKeys(ctx, w, c, step.KeyHistory)
 	}
 	if HasChartSecret(c) && step.Name == c.Names().RootPassword().Name {
-		return writeChartSecret(ctx, w, c, step.Name)
+		return writeChartSecrets(ctx, w, c, step.Name)
 	}
 	before, problem, err := ReadAuthSecret(ctx, w.Live, c, step.Name)
 	switch {

@@ -105,7 +105,7 @@ func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorde
 	}
 	a.clusterID = recorded.ClusterID
 	before, looked := r.Memory.last, r.Memory.last != nil && r.Memory.last.clusterID == a.clusterID
-	if looked && before.generation == a.generation && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
+	if looked && before.generation == a.generation && len(before.SecretsDue) == 0 && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
 		return before, nil
 	}
 	a.Users, a.Roles = AuthUsers(c), AuthRoles(c)
@@ -159,7 +159,9 @@ func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster,
 		err = r.readGeneratedPassword(ctx, c, a, state.RootUser, root)
 	} else {
 		err = r.readUserPassword(ctx, c, a, state.RootUser, c.Names().RootPassword())
-		a.checkChartSecret(c)
+	}
+	if err == nil && HasChartSecret(c) {
+		err = a.checkChartSecret(ctx, r.Live, c)
 	}
 	if err != nil {
 		return err

@@ -42,7 +42,7 @@ func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 		observed.Backups[i].Cluster = "" // Each backup of an external etcd has a directory of its own.
 	}
 	observed.Backups[0].Kept = true
-	if _, err := r.markUsed(ctx, cluster, all, observed.Backups); err != nil {
+	if _, err := markUsed(ctx, r.Client, r.Reader.Live, cluster, all, observed.Backups); err != nil {
 		return nil, err
 	}
 	decision, err := schedule.Decide(observed)

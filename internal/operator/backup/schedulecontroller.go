@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -43,7 +44,7 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 		return nil, err
 	}
 	observed := ObserveSchedule(cluster, made, r.Reader.Now())
-	restores, err := r.markUsed(ctx, cluster, made, observed.Backups)
+	restores, err := markUsed(ctx, r.Client, r.Reader.Live, cluster, made, observed.Backups)
 	if err != nil {
 		return nil, err
 	}
@@ -62,6 +63,20 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	return result, nil
 }
 
+// Expired returns the names of the scheduled backups that a cluster's retention deletes.
+func Expired(ctx context.Context, from client.Reader, cluster *v1alpha1.EtcdCluster, now time.Time) ([]string, error) {
+	if spec := cluster.Spec.Backup; spec == nil || spec.Schedule == "" || spec.Suspend {
+		return nil, nil
+	}
+	var made v1alpha1.EtcdBackupList
+	if err := from.List(ctx, &made, client.InNamespace(cluster.Namespace), client.MatchingLabels{v1alpha1.LabelScheduledFor: cluster.Name}); err != nil {
+		return nil, fmt.Errorf("listing the EtcdBackups of %s: %w", cluster.Name, err)
+	}
+	observed := ObserveSchedule(cluster, made.Items, now)
+	_, err := markUsed(ctx, from, from, cluster, made.Items, observed.Backups)
+	return observed.Expired(), err
+}
+
 // backedUp writes the condition. Only failures get an event, because each backup has events of its own.
 func backedUp(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.Result {
 	c.Message = reporting.Brief(c.Message)
@@ -74,7 +89,7 @@ func backedUp(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.R
 
 // markUsed marks the backups that a restore reads, or is about to read, and the one with the latest of what the cluster has: after a restore that is the one
 // whose data the cluster was given, until there is one of what it has written since. It returns the restores of the namespace.
-func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup,
+func markUsed(ctx context.Context, cached, live client.Reader, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup,
 	seen []schedule.Backup) ([]v1alpha1.EtcdRestore, error) {
 	used, namespace := map[string]bool{}, cluster.Namespace
 	for _, name := range catalog.CurrentBackups(cluster, made) {
@@ -82,11 +97,11 @@ func (r *ScheduleReconciler) markUsed(ctx context.Context, cluster *v1alpha1.Etc
 	}
 	used[catalog.AwaitingDrill(cluster)] = true
 	var all v1alpha1.EtcdRestoreList
-	if err := r.Reader.Live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
+	if err := live.List(ctx, &all, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdRestores of %s: %w", namespace, err)
 	}
 	var clusters v1alpha1.EtcdClusterList
-	if err := r.Client.List(ctx, &clusters, client.InNamespace(namespace)); err != nil {
+	if err := cached.List(ctx, &clusters, client.InNamespace(namespace)); err != nil {
 		return nil, fmt.Errorf("listing the EtcdClusters of %s: %w", namespace, err)
 	}
 	for _, use := range catalog.Uses(clusters.Items, all.Items, made) {

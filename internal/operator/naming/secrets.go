@@ -20,8 +20,11 @@ func (c Cluster) RootSecret() (name string, made bool) {
 	if named := c.Spec.Security.Auth.RootSecret; named != nil {
 		return named.Name, false
 	}
-	return c.Name + "-root", true
+	return c.DefaultRootSecret(), true
 }
+
+// DefaultRootSecret is the name of the operator's own Secret with root's password.
+func (c Cluster) DefaultRootSecret() string { return c.Name + "-root" }
 
 // RootPassword selects the root password in its Secret.
 func (c Cluster) RootPassword() v1alpha1.AuthPasswordSecret {

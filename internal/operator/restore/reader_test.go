@@ -178,6 +178,11 @@ func TestUnusableBackups(t *testing.T) {
 			b.Spec.ClusterRef.Name = "other"
 			b.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: "key"}}
 		}, "EtcdBackup nightly is encrypted, but the backups of EtcdCluster demo would not be", ""},
+		"an encrypted one of another cluster, with the cluster chart's default": {func(s *readertest.Situation, b *v1alpha1.EtcdBackup) {
+			s.Cluster.Spec.Backup.Encryption, b.Spec.ClusterRef.Name = &v1alpha1.BackupEncryption{Recipients: []string{}}, "other"
+			metav1.SetMetaDataAnnotation(&s.Cluster.ObjectMeta, "etcd-cluster/encryption", "unset")
+			b.Status.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: "key"}}
+		}, "EtcdBackup nightly is encrypted, but the backups of EtcdCluster demo would not be", ""},
 		"one from before others were encrypted": {func(s *readertest.Situation, _ *v1alpha1.EtcdBackup) { encrypts(s, "missing") }, "", ""},
 		"one of a later minor": {func(_ *readertest.Situation, b *v1alpha1.EtcdBackup) { b.Status.Version = "3.7.1" }, "",
 			"EtcdBackup nightly was taken from etcd 3.7.1, whose data etcd 3.6.18 cannot open: the cluster must run the same or a later minor version"},

@@ -95,7 +95,11 @@ func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Obser
 func losesEncryption(built *Target, observed *Observed) bool {
 	c, backup := built.Cluster, built.Backup
 	pending := cmp.Or(observed.Recorded.Phase, v1alpha1.RestorePhasePending) == v1alpha1.RestorePhasePending
-	if !pending || backup.Status.Encryption == nil || c.EtcdCluster == nil || c.Spec.Backup == nil || c.Spec.Backup.Encryption != nil {
+	if !pending || backup.Status.Encryption == nil || c.EtcdCluster == nil || c.Spec.Backup == nil {
+		return false
+	}
+	// The cluster chart writes an empty list of recipients so that Helm can roll back. That is not the user's choice.
+	if stated := c.Spec.Backup.Encryption; stated != nil && (len(stated.Recipients) > 0 || c.Annotations["etcd-cluster/encryption"] != "unset") {
 		return false
 	}
 	return !naming.IsDrill(c.EtcdCluster) && (observed.Cluster.AwaitsFirstData || backup.Spec.ClusterRef.Name != c.Name)

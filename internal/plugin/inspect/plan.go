@@ -35,6 +35,8 @@ type planned struct {
 	Settled bool     `json:"settled"`
 	Outcome string   `json:"outcome"`
 	Mind    []string `json:"mind,omitempty"`
+	// DeletedBackups counts the scheduled backups that the retention deletes because of the change.
+	DeletedBackups int `json:"deletedBackups"`
 	// Pending describes what the change waits for before its steps start.
 	Pending string `json:"pending,omitempty"`
 	// Served is whether a quorum serves before the change, and Serves whether one does afterwards.
@@ -151,6 +153,9 @@ func plan(ctx context.Context, k *cli.Client, change change, version string) (pl
 			plan.LeaderMoves++
 		}
 	}
+	if err := plan.addBackupEffects(ctx, k, change); err != nil {
+		return planned{}, err
+	}
 	if warning := advisory.Warning(change.after.Spec.Version); warning != "" {
 		plan.Mind = append(plan.Mind, warning)
 	}
@@ -184,7 +189,7 @@ func isRelease(version string) bool {
 
 func (p *planned) print(to io.Writer, all bool) error {
 	out := tabwriter.NewWriter(to, 0, 0, 3, ' ', 0)
-	fmt.Fprintf(out, "EtcdCluster %s/%s: %s\n", p.Namespace, p.Name, p.summary())
+	fmt.Fprintf(out, "EtcdCluster %s/%s: %s\n", p.Namespace, p.Name, p.summary()+p.deletions())
 	for _, change := range p.Changes {
 		fmt.Fprintf(out, "  %s\n", change)
 	}

@@ -55,6 +55,13 @@ func TestDefaults(t *testing.T) {
 			requireSpec(t, stored, defaults)
 		})
 	}
+	t.Run("an hourly schedule keeps backups for a week", func(t *testing.T) {
+		stored := object(t, newName(), backed(`schedule: "@hourly"`))
+		err := create(t, stored)
+		if kept, _, _ := unstructured.NestedMap(stored.Object, "spec", "backup", "retention"); err != nil || kept["keepLast"] != int64(7) || kept["keepDaily"] != int64(7) {
+			t.Errorf("the retention is %v: %v", kept, err)
+		}
+	})
 	t.Run("a log volume has a default size", func(t *testing.T) {
 		stored := object(t, newName(), "storage: {wal: {}}")
 		if err := create(t, stored); err != nil {

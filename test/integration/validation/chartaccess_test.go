@@ -102,15 +102,6 @@ func TestClusterChart_TakeoverAcceptsTheSourcesValues(t *testing.T) {
 	}
 }
 
-func TestClusterChart_KeepsAPasswordThatIsRemovedFromTheValues(t *testing.T) {
-	r := newRelease(t, "fullnameOverride=demo")
-	r.specWith("auth.rbac.rootPassword=first")
-	for range 2 {
-		r.specWith()
-		r.requireField("secret/demo", "{.data.etcd-root-password}", base64.StdEncoding.EncodeToString([]byte("first")))
-	}
-}
-
 func TestClusterChart_AcceptsOrdinaryRestrictions(t *testing.T) {
 	const balancer = "auth.rbac.create=false,service.type=LoadBalancer,spec.services.client.loadBalancerSourceRanges="
 	r := newTakeover(t, "services: {client: {name: store, type: LoadBalancer}}")
@@ -185,7 +176,7 @@ func TestClusterChart_IgnoresNoRestrictionWithoutLookup(t *testing.T) {
 		closed + policy:                                                 "",
 		policy + ingress + "24}}]}]}":                                   "",
 		policy + ingress + "28}}]}]}":                                   "extraIngress: []",
-		"auth: {token: {ttl: 10m}}":                                     `auth-token-ttl: "600"`,
+		"auth: {token: {ttl: 10m}}":                                     "",
 		hour + "auth: {token: {ttl: 5m}}":                               `auth-token-ttl: "300"`,
 		hour + "auth: {token: {ttl: 1h}}":                               "",
 		"existingCluster: old":                                          "would turn its client TLS off",
@@ -201,23 +192,19 @@ func TestClusterChart_IgnoresNoRestrictionWithoutLookup(t *testing.T) {
 	}
 }
 
-func TestClusterChart_AppliesBitnamisTokenLifetimeWithoutARestart(t *testing.T) {
+func TestClusterChart_AppliesTheTokenLifetime(t *testing.T) {
 	r := newRelease(t, "fullnameOverride=demo")
-	for range 2 {
-		if got := r.specWith("auth.token.ttl=10m").Config["auth-token-ttl"]; got != "600" {
-			t.Errorf("auth-token-ttl is %q", got)
+	for _, step := range [][2]string{{"", ""}, {"10m", "600"}, {"1h", "3600"}, {"", ""}} {
+		if got := r.specWith("auth.token.ttl=" + step[0]).Config["auth-token-ttl"]; string(got) != step[1] {
+			t.Errorf("with the lifetime %q, auth-token-ttl is %q", step[0], got)
 		}
-	}
-	r.specWith()
-	if output, err := r.try("auth.token.ttl=10m"); err == nil || !strings.Contains(output, "restarts running members") {
-		t.Errorf("want a rejection for a running cluster, got %v: %s", err, output)
 	}
 }
 
 func TestClusterChart_LeavesThePasswordToTheOperatorWithoutLookup(t *testing.T) {
 	defer installPolicies(t, "--set=serviceAccount.name=operator")()
 	r := newRelease(t, "")
-	render := []string{"template", "shop", clusterChart, "--set=requireOperator=false,image.tag=ignored"}
+	render := []string{"template", "shop", clusterChart, "--set=requireOperator=false"}
 	manifests, err := r.run("helm", render...)
 	if again, _ := r.run("helm", render...); err != nil || again != manifests {
 		t.Fatalf("the same values render differently: %v:\n%s\n%s", err, manifests, again)
@@ -239,8 +226,9 @@ func TestClusterChart_LeavesThePasswordToTheOperatorWithoutLookup(t *testing.T) 
 	if output, err := asOperator("patch", "secret/shop-etcd", `--patch={"stringData":{"etcd-root-password":"first"}}`); err != nil {
 		t.Fatal(err, output)
 	}
-	if output, _ := asOperator("patch", "secret/shop-etcd", `--patch={"stringData":{"etcd-root-password":"second"}}`); !strings.Contains(output, denied) {
-		t.Errorf("the operator may replace the password: %s", output)
+	kubectl(t, "create", "secret", "generic", "given", "--namespace", r.namespace, "--from-literal=etcd-root-password=a")
+	if output, _ := asOperator("patch", "secret/given", `--patch={"metadata":{"annotations":{"etcd-cluster/generated":"true"}}}`); !strings.Contains(output, denied) {
+		t.Errorf("the operator may mark a user's Secret as generated: %s", output)
 	}
 	apply(t, manifests)
 	r.requireField("secret/shop-etcd", "{.data.etcd-root-password}", base64.StdEncoding.EncodeToString([]byte("first")))

@@ -48,6 +48,7 @@ var adviceCases = []struct {
 	{values: "auth: {rbac: {enabled: false}}", want: "auth:{mode:Disabled}"},
 	{values: "auth: {rbac: {create: false, allowNoneAuthentication: false, existingSecret: a}}", want: "mode:Enabled,rootSecret:{key:etcd-root-password,name:a}"},
 	{values: "auth: {token: {enabled: false, type: simple, signMethod: ES256}}", want: "tokens:{type:Simple}"},
+	{values: "auth: {token: {ttl: 5m}}, spec: {config: {auth-token-ttl: '3600'}}", want: "auth-token-ttl:300"},
 	{
 		values: "auth: {token: {ttl: 1h30m, signMethod: ES256, privateKey: {existingSecret: jwt}}}",
 		want:   "auth-token-ttl:5400 signingKey:{key:jwt-token.pem,method:ES256,name:jwt}",
@@ -108,7 +109,6 @@ var adviceCases = []struct {
 	},
 	{values: "extraEnvVarsCM: cfg", want: "max-txn-ops:512", lookup: true},
 	{values: "extraEnvVars: [{name: ETCD_MAX_TXN_OPS, valueFrom: {configMapKeyRef: {name: env, key: ETCD_MAX_TXN_OPS}}}]", want: "max-txn-ops:256", lookup: true},
-	{values: "image: {tag: a}, spec: {bootstrap: {backupRef: {name: a}}}", want: "name:shop-etcd-password"},
 	{
 		values: "topologySpreadConstraints: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: etcd}}}]",
 		want:   "matchLabels:{etcd.etcd.io/cluster:shop-etcd}},maxSkew:1",
@@ -223,10 +223,10 @@ func TestClusterChart_ProvidesWhatParentsRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	for values, secret := range map[string]string{
-		"":                                "shop-etcd-root password",
+		"":                                "shop-etcd etcd-root-password",
 		"etcd.auth.rbac.rootPassword=a":   "shop-etcd etcd-root-password",
 		"etcd.auth.rbac.existingSecret=a": "a etcd-root-password",
-		"etcd.service.ports.client=2379":  "shop-etcd etcd-root-password",
+		"etcd.spec.security.auth.rootSecret.name=a": "a password",
 	} {
 		output, err := ask(t, "", "helm", "template", "shop", parent, "--set", values)
 		if !strings.Contains(output, "'2379 2379 http other "+secret+"'") || strings.Contains(output, "kind: Secret") != strings.HasPrefix(secret, "shop-etcd ") {

@@ -17,7 +17,7 @@ import (
 )
 
 // nestedChoices add and drop whole objects, to which the API server adds defaults. Each can also be unset,
-// so none is a NetworkPolicy or a root Secret: the API server rejects an update that omits those.
+// so none is a NetworkPolicy or a root Secret: the chart rejects an upgrade that omits those.
 var nestedChoices = [][]string{
 	{
 		"spec.backup.store.volume.claimName=a,spec.backup.continuous.keepFor=48h", "spec.backup.store.volume.claimName=a",
@@ -61,7 +61,7 @@ func TestClusterChart_DoesNotDependOnEarlierUpgrades(t *testing.T) {
 		steps = 40
 	}
 	for step := range steps {
-		var values []string
+		values := []string{"auth.client.secureTransport=false"}
 		for _, options := range nestedChoices {
 			// The first step sets every choice, and the last one none.
 			if i := min(step, 1) * random.IntN(len(options)+1); i < len(options) && step < steps-1 {

@@ -25,7 +25,7 @@ var chartChoices = []struct {
 	{"{.spec.podTemplate.metadata.labels.team}", [][2]string{{"", ""}, {"podLabels.team=a", "a"}, {"podLabels.team=b", "b"}}},
 	{"{.spec.podTemplate.spec.tolerations[*].key}", [][2]string{{"tolerations[0].key=a", "a"}, {"", ""}}},
 	{"{.spec.security.tls.client.mode}{.spec.security.tls.client.clientCertificates}", [][2]string{
-		{"", "Disabled"}, {"auth.client.secureTransport=true", "Required"},
+		{"auth.client.secureTransport=false", "Disabled"}, {"auth.client.secureTransport=true", "Required"},
 		{"auth.client.secureTransport=true,auth.client.enableAuthentication=false", "RequiredDisabled"},
 	}},
 }

@@ -50,6 +50,7 @@ func TestClusterChart_AppliesValuesWithoutLookup(t *testing.T) {
 	for _, c := range []struct{ values, want string }{
 		{"service: {annotations: {a: '{{ .Release.Name }}'}}", "a: shop"},
 		{"extraEnvVars: [{name: A, value: '{{ .Release.Name }}'}]", "value: shop"},
+		{"auth: {token: {ttl: 10m}}", `auth-token-ttl: "600"`},
 		{open, "clientCertificates: Disabled"},
 		{open + "spec: {security: {tls: {client: {clientCertificates: Required}}}}", "clientCertificates: Required"},
 	} {

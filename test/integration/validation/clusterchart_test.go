@@ -64,7 +64,7 @@ func TestClusterChart_ReplacesBitnamisInAParent(t *testing.T) {
 			values: `{enabled: true, name: etcd, replicaCount: 1, image: {repository: a/etcd}, service: {port: 2379, peerPort: 2380},
 				auth: {rbac: {enabled: false, create: false}, token: {enabled: false}}, persistence: {accessMode: ReadWriteOnce}, livenessProbe: {enabled: true}}`,
 			reads: "{{ .Values.etcd.name }}-headless.svc.{{ .Values.etcd.clusterDomain }}", want: "etcd-headless.svc.cluster.local",
-			notes: "image, livenessProbe, name, auth.token, persistence.accessMode, service.peerPort", aliases: "[{shop-etcd-headless 2379 [shop-etcd-0]}]",
+			notes: "image, livenessProbe, name, auth.token.enabled, persistence.accessMode, service.peerPort", aliases: "[{shop-etcd-headless 2379 [shop-etcd-0]}]",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

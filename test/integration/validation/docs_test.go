@@ -171,6 +171,8 @@ func tryKubectl(t *testing.T, input string, words []string) string {
 		return ""
 	case strings.Contains(output, `namespaces "etcd-prod" already exists`): // A dry run would not create it, so the test has.
 		return ""
+	case strings.HasPrefix(input, "apiVersion: argoproj.io/"): // An end-to-end spec applies it to the real Argo CD.
+		return ""
 	case err == nil && strings.Contains(strings.Join(words, " "), "jsonpath=") && strings.TrimSpace(output) == "":
 		return "there is no such condition or field"
 	}

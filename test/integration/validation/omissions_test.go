@@ -130,6 +130,19 @@ func TestOmissions_EndNoProtection(t *testing.T) {
 	}
 }
 
+func TestOmissions_MayDropTheDefaultRootSecret(t *testing.T) {
+	for key, allowed := range map[string]bool{"password": true, "other": false} {
+		name := newName()
+		stored := object(t, name, auth("rootSecret: {name: "+name+"-root, key: "+key+"}"))
+		if err := create(t, stored); err != nil {
+			t.Fatal(err)
+		}
+		if err := tryUpdate(t, stored, fields(t, auth(""))); (err == nil) != allowed {
+			t.Errorf("with the key %s: %v", key, err)
+		}
+	}
+}
+
 func TestOmissions_KeepMutualTLSAndMayEndBackups(t *testing.T) {
 	for way, deploy := range deployers {
 		t.Run(way, func(t *testing.T) {

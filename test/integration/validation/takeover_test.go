@@ -66,21 +66,3 @@ func TestClusterChart_ExplainsHowToRestrictAMigratedCluster(t *testing.T) {
 		t.Errorf("got %s, want %s: %v", got, want, err)
 	}
 }
-
-func TestClusterChart_GeneratesNoPasswordForExistingData(t *testing.T) {
-	namespace := newName()
-	kubectl(t, "create", "namespace", namespace)
-	kubectl(t, "create", "secret", "generic", "retained-etcd-operator-auth", "--namespace", namespace)
-	for release, values := range map[string]string{
-		"retained": "image=ignored", "restored": "image=ignored,spec.bootstrap.backupRef.name=old",
-		"latest": "image=ignored,spec.backup.initialData=Latest,spec.backup.store.volume.claimName=backups",
-	} {
-		install := []string{"install", release, clusterChart, "--namespace", namespace, "--set", values}
-		if output, err := ask(t, "", "helm", install...); err == nil || !strings.Contains(output, "set auth.rbac.rootPassword") {
-			t.Errorf("%s: %v: %s", release, err, output)
-		}
-		if output, err := ask(t, "", "helm", append(install, "--set", "auth.rbac.rootPassword=old")...); err != nil {
-			t.Errorf("%s, with the password: %v: %s", release, err, output)
-		}
-	}
-}

@@ -379,6 +379,7 @@ spec:
                 properties:
                   retention:
                     default:
+                      keepDaily: 7
                       keepLast: 7
                     description: Retention selects the scheduled backups to keep.
                       The latest verified backup is never deleted.

@@ -406,6 +406,7 @@ spec:
                     type: string
                   retention:
                     default:
+                      keepDaily: 7
                       keepLast: 7
                     description: Retention selects the scheduled backups to keep.
                       The latest verified backup is never deleted.
@@ -3814,7 +3815,7 @@ spec:
                       rootSecret:
                         description: |-
                           RootSecret contains the root password. Defaults to a generated Secret <cluster>-root. Changing the Secret
-                          changes the password in etcd. The field cannot be removed while authentication stays enabled.
+                          changes the password in etcd. Unless it names the default, the field cannot be removed while authentication stays enabled.
                         properties:
                           key:
                             description: Key of the password in the Secret. Defaults
@@ -3963,13 +3964,6 @@ spec:
                       optionalOldSelf: true
                       reason: FieldValueRequired
                       rule: has(self.mode)||(!has(self.users)||size(self.users)==0||oldSelf.hasValue()&&has(oldSelf.value().users)&&oldSelf.value().users==self.users)&&(!has(self.roles)||size(self.roles)==0||oldSelf.hasValue()&&has(oldSelf.value().roles))&&(!has(self.rootSecret)||oldSelf.hasValue()&&has(oldSelf.value().rootSecret)&&oldSelf.value().rootSecret==self.rootSecret)
-                    - fieldPath: .rootSecret
-                      messageExpression: '''the root password is in Secret %s: add
-                        "rootSecret: {name: %s, key: %s}" to spec.security.auth to
-                        keep it, or name another Secret''.format([oldSelf.rootSecret.name,oldSelf.rootSecret.name,has(oldSelf.rootSecret.key)
-                        ? oldSelf.rootSecret.key:''password''])'
-                      reason: FieldValueRequired
-                      rule: has(self.rootSecret)||!has(oldSelf.rootSecret)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
                   networkPolicy:
                     default: {}
                     description: NetworkPolicy restricts connections to the members.
@@ -6103,6 +6097,12 @@ spec:
           reason: FieldValueForbidden
           rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&(has(self.status.clusterID)
             ? !has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''):has(self.status.conditions)&&self.status.conditions.exists(c,c.reason==''DataVolumesExist''))'
+        - fieldPath: .spec.security.auth.rootSecret
+          messageExpression: '''the root password is in Secret %s: add "rootSecret:
+            {name: %s, key: %s}" to spec.security.auth to keep it, or name another
+            Secret''.format([oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.?key.orValue(''password'')])'
+          reason: FieldValueRequired
+          rule: self.spec.?security.?auth.?rootSecret.hasValue()||!oldSelf.spec.?security.?auth.?rootSecret.hasValue()||self.spec.?security.?auth.?mode.orValue('')!='Enabled'||oldSelf.spec.security.auth.?mode.orValue('')!='Enabled'||oldSelf.spec.security.auth.rootSecret.name==self.metadata.name+'-root'&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='password'
     served: true
     storage: true
     subresources:

@@ -52,7 +52,7 @@ const deletedAtOnce = 10
 // nextToDelete are those that nothing keeps, the oldest, as far as they are deleted now. Each has an agent of its own that removes its data, and a rule that was
 // changed may let go of thousands: their pods would fill all nodes.
 func (o Observation) nextToDelete() []string {
-	names, room := o.expired(), deletedAtOnce
+	names, room := o.Expired(), deletedAtOnce
 	for _, b := range o.Backups {
 		if b.Deleting && !b.Stuck {
 			room--

@@ -27,9 +27,9 @@ func (o Observation) hasUnscheduledSince(run time.Time) bool {
 	})
 }
 
-// expired returns the names of the backups to delete, newest first. Only the schedule may shorten the history, so a backup
+// Expired returns the names of the backups to delete, newest first. Only the schedule may shorten the history, so a backup
 // also stays if the rules would keep it without the successors, or without all unscheduled backups.
-func (o Observation) expired() []string {
+func (o Observation) Expired() []string {
 	names := o.surplus()
 	for _, omit := range []func(Backup) bool{isSuccessor, isUnscheduled} {
 		others := o.without(omit)

@@ -12,7 +12,7 @@ fewest directories in its path. This file is nested so that other charts and the
 {{- end }}
 
 {{- define "etcd.clientProtocol" -}}
-{{- $mode := ((((.Values.spec).security).tls).client).mode | default (ternary "Required" "Disabled" .Values.auth.client.secureTransport) }}
+{{- $mode := ((((.Values.spec).security).tls).client).mode | default (ternary "Required" "Disabled" (.Values.auth.client.secureTransport | default false)) }}
 {{- ternary "http" "https" (eq $mode "Disabled") }}
 {{- end }}
 
