@@ -30,6 +30,8 @@ func TestArgoCD(t *testing.T) {
 	says := func(ready reporting.ConditionStatus, stalled bool) []reporting.Condition {
 		return reporting.Readiness(nil, now, reporting.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
 	}
+	migrated := reporting.Condition{Type: v1alpha1.ConditionMigrated, Status: reporting.False, Reason: v1alpha1.ReasonAwaitingConfirmation, Message: "joined"}
+	mirrored := reporting.Condition{Type: v1alpha1.ConditionMirrored, Status: reporting.False, Reason: v1alpha1.ReasonFollowing, Message: "follows"}
 	for _, kind := range []string{"EtcdCluster", "EtcdBackup", "EtcdRestore"} {
 		script := config.Data["resource.customizations.health.etcd.etcd.io_"+kind]
 		for name, c := range map[string]struct {
@@ -39,7 +41,11 @@ func TestArgoCD(t *testing.T) {
 		}{
 			"serves":                 {2, says(reporting.True, false), "Healthy", "why"},
 			"is being changed":       {2, says(reporting.False, false), "Progressing", "why"},
-			"has a pending change":   {2, reporting.Readiness(nil, now, reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonWaitingForWindow, Message: "until"}, false), "Suspended", "until"},
+			"has a pending change":   {2, reporting.Readiness(nil, now, reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonWaitingForWindow, Message: "until"}, false), "Healthy", "until"},
+			"awaits an approval":     {2, reporting.Readiness(nil, now, reporting.Condition{Status: reporting.False, Reason: v1alpha1.ReasonAwaitingApproval, Message: "held"}, true), "Healthy", "held"},
+			"awaits a confirmation":  {2, append(says(reporting.False, false), migrated), "Healthy", "joined"},
+			"fails in a migration":   {2, append(says(reporting.False, true), migrated), "Degraded", "why"},
+			"awaits a cut-over":      {2, append(says(reporting.False, false), mirrored), "Healthy", "follows"},
 			"does not answer":        {2, says(reporting.Unknown, false), "Progressing", "why"},
 			"needs a person":         {2, says(reporting.False, true), "Degraded", "why"},
 			"has just been changed":  {1, says(reporting.True, false), "Progressing", "the operator has not seen it yet"},
