@@ -23,9 +23,9 @@ import (
 // patroniExample returns the EtcdCluster and the Patroni configuration from the documentation.
 func patroniExample() (cluster v1alpha1.EtcdCluster, config string) {
 	GinkgoHelper()
-	page, err := os.ReadFile("../../docs/connecting.md")
+	page, err := os.ReadFile("../../docs/patroni.md")
 	Expect(err).NotTo(HaveOccurred())
-	_, section, _ := strings.Cut(string(page), "\n## Patroni\n")
+	_, section, _ := strings.Cut(string(page), "\n## Connect Patroni\n")
 	blocks := regexp.MustCompile("(?s)(?:<<EOF|```yaml)\n(.*?)(?:EOF\n)?```").FindAllStringSubmatch(section, 2)
 	Expect(blocks).To(HaveLen(2))
 	Expect(yaml.UnmarshalStrict([]byte(blocks[0][1]), &cluster)).To(Succeed())
