@@ -243,7 +243,7 @@ var _ = Describe("With Argo CD", Label("argocd"), localOnly, func() {
 		g.await("Succeeded")
 		g.etcdctl("shop-etcd", "http", "third", "get", "key")
 		g.argo.Shell(g.onApplication("delete --wait=false"))
-		Eventually(func() string { return g.argo.Shell(g.onApplication("get --output jsonpath={.status.conditions}")) }, patience, "1s").Should(ContainSubstring("with kubectl"))
+		Eventually(func() string { return g.argo.Shell(g.onApplication("get --output jsonpath={.status.conditions}")) }, patience, "1s").Should(ContainSubstring("on the object itself"))
 		g.stays("etcdcluster/shop-etcd secret/shop-etcd")
 		g.allowDeletion("shop-etcd")
 		g.argo.Shell(g.onApplication("wait --for=delete --timeout 5m"))

@@ -26,7 +26,7 @@ spec:
     - expression: "!has(oldObject.spec.deletionProtection) || oldObject.spec.deletionProtection != 'Enabled' || namespaceObject.status.phase == 'Terminating'"
       messageExpression: >-
         'EtcdCluster ' + oldObject.metadata.namespace + '/' + oldObject.metadata.name +
-        ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first, with kubectl if your GitOps tool no longer syncs it'
+        ' cannot be deleted: spec.deletionProtection is Enabled; set it to Disabled first, on the object itself if Git is no longer synced'
     # While a restore has stopped the members, some volumes have the restored data and others the previous data. No cluster could start on them.
     - expression: >-
         variables.restore == '' ||
