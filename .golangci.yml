@@ -69,7 +69,7 @@ linters:
             - {pkg: github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin, desc: use internal/task}
         commands:
           list-mode: strict
-          files: ["**/internal/plugin/{cli,inspect,operate,protect}/**", "!$test"]
+          files: ["**/internal/plugin/{agentpod,cli,inspect,operate,printable,protect}/**", "!$test"]
           allow: [$gostd, filippo.io, github.com/klauspost/compress/zstd, github.com/pmezard/go-difflib, github.com/spf13, go.etcd.io/etcd/api, go.yaml.in, golang.org, k8s.io, sigs.k8s.io,
             github.com/etcd-k8s-operator/etcd-k8s-operator/api,
             github.com/etcd-k8s-operator/etcd-k8s-operator/internal/advisory,

@@ -1,14 +1,15 @@
-// Package protect has the commands that take backups, read past data and restore it.
+// Package protect is the group of commands that take backups, read past data and restore it.
 package protect
 
 import (
-	"github.com/spf13/cobra"
+	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/backups"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/history"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/recovery"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/restore"
 )
 
-// Group has the commands of this package.
-var Group = cli.Group{Title: "Back up and restore", Commands: []func(*cli.Access) *cobra.Command{
-	backupCommand, backupsCommand, drillCommand, cli.RunsAgents(restoreCommand), cli.RunsAgents(historyCommand), cli.RunsAgents(getCommand), cli.RunsAgents(diffCommand),
-	cli.RunsAgents(undeleteCommand), cli.RunsAgents(recoverCommand), cli.RunsAgents(usageCommand),
-}}
+// Group has the commands of the packages below.
+var Group = cli.Group{Title: "Back up and restore", Commands: slices.Concat(backups.Commands, history.Commands, restore.Commands, recovery.Commands)}

@@ -1,0 +1,135 @@
+// Package agentpod runs an agent in a temporary pod, reads its answer, and explains its failure. Listings and deletions
+// are read from the log, so they need no permission for pods/exec. Keys and values never reach a log.
+package agentpod
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/printable"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
+)
+
+// temporaryJob builds the Job of an agent that runs once for a command, and has no owner.
+func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Agent) (job *batchv1.Job, err error) {
+	agent.Owner, agent.Namespace, agent.Name = metav1.OwnerReference{Name: name}, k.Namespace, name
+	if agent.Image, err = k.AgentImage(ctx); err != nil {
+		return nil, err
+	}
+	if agent.IDs, err = operatorkube.DetectPodIDs(ctx, k.Client, k.Namespace); err != nil {
+		return nil, err
+	}
+	if job, err = agent.Job(); err != nil {
+		return nil, err
+	}
+	job.OwnerReferences, job.Spec.BackoffLimit, job.Spec.PodFailurePolicy = nil, new(int32(0)), nil
+	job.Spec.TTLSecondsAfterFinished = new(int32(cli.JobTTL.Seconds()))
+	return job, nil
+}
+
+// List has an agent list the store of a backup, and is what it has found.
+func List(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list task.Task) ([]task.Found, error) {
+	list.Kind, list.Cluster.Namespace = task.List, cmp.Or(list.Cluster.Namespace, k.Namespace)
+	job, err := Start(ctx, k, "etcd-list-", backup, list)
+	if err != nil {
+		return nil, err
+	}
+	defer k.DeleteJob(ctx, job)
+	pod, err := Await(ctx, k, job)
+	if err != nil {
+		return nil, err
+	}
+	return readFound(ctx, k, pod)
+}
+
+// Start creates a Job that runs a task on the store of a backup. The caller deletes it.
+func Start(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.EtcdBackup, t task.Task) (*batchv1.Job, error) {
+	agent := jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: t}
+	job, err := temporaryJob(ctx, k, prefix+strings.ToLower(rand.Text()[:8]), agent)
+	if err != nil {
+		return nil, err
+	}
+	return job, k.CreateJob(ctx, job)
+}
+
+// Await returns the pod of a Job once its agent has succeeded.
+func Await(ctx context.Context, k *cli.Client, job *batchv1.Job) (*corev1.Pod, error) {
+	pod, agent, err := k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool { return s.State.Terminated != nil })
+	if err != nil {
+		return nil, err
+	}
+	if state := agent.State.Terminated; state.ExitCode != 0 {
+		return nil, errors.New(cmp.Or(task.Decode(state.Message).Problem, state.Reason))
+	}
+	return pod, nil
+}
+
+// logTries limits how often a log is read until it is complete.
+const logTries = 20
+
+// readFound is what an agent has written before it ended. The end of a log may be there only some time after the container has ended.
+func readFound(ctx context.Context, k *cli.Client, pod *corev1.Pod) ([]task.Found, error) {
+	for try := 1; ; try++ {
+		found, err := readLog(ctx, k, pod)
+		if err == nil || try == logTries {
+			return found, err
+		}
+		if timeutil.Sleep(ctx, cli.PodPollInterval) != nil {
+			return nil, err
+		}
+	}
+}
+
+func readLog(ctx context.Context, k *cli.Client, pod *corev1.Pod) ([]task.Found, error) {
+	lines, err := k.Clientset.CoreV1().Pods(k.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer}).DoRaw(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("reading the log of pod %s/%s: %w", pod.Namespace, pod.Name, cli.OrCause(ctx, err))
+	}
+	for line := range bytes.Lines(lines) {
+		var found task.Found
+		if json.Unmarshal(line, &found) == nil && found.End != nil && found.End.Only != "" {
+			fmt.Fprintf(cmp.Or(k.Notes, io.Discard), "Listed only %s, because the store denies listing more\n", printable.Line([]byte(found.End.Only)))
+		}
+	}
+	return parseFound(lines)
+}
+
+// parseFound reads what an agent has listed, which has to be all of it. Libraries of the agent may write into the same log: what is no
+// thing that was found is passed over, and the end tells how many there are.
+func parseFound(lines []byte) ([]task.Found, error) {
+	all, passed := []task.Found{}, ""
+	for line := range strings.Lines(string(lines)) {
+		var found task.Found
+		if err := json.Unmarshal([]byte(line), &found); err != nil || found == (task.Found{}) {
+			passed = strings.TrimSpace(line)
+			continue
+		}
+		if end := found.End; end != nil && end.Count == len(all) {
+			return all, nil
+		} else if end != nil {
+			return nil, fmt.Errorf("the agent found %d entries, but only %d were received: retry, or narrow the list with --prefix", end.Count, len(all))
+		}
+		all = append(all, found)
+	}
+	if passed != "" {
+		return nil, fmt.Errorf("the agent's list is incomplete and ends with %q: retry with a plugin of the same version as the operator", passed)
+	}
+	return nil, errors.New("the agent's list is incomplete: retry")
+}
