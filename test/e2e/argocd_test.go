@@ -15,7 +15,6 @@ import (
 	"filippo.io/age"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -105,11 +104,11 @@ func (g *gitOps) allowDeletion(cluster string) {
 	g.Shell(fmt.Sprintf(`kubectl patch etcdcluster %s --namespace %s --field-manager etcd-admin --type merge --patch '{"spec":{"deletionProtection":"Disabled"}}'`, cluster, g.Namespace))
 }
 
-// etcdctl runs a command as root on the first member, and repeats it until it succeeds.
-func (g *gitOps) etcdctl(cluster, scheme, password string, args ...string) (output string) {
+// etcdctlAsRoot runs a command as root on the first member, and repeats it until it succeeds.
+func etcdctlAsRoot(k *live.Kubernetes, cluster, scheme, password string, args ...string) (output string) {
 	GinkgoHelper()
-	g.Eventually("etcdctl succeeds", patience, func(ctx context.Context) (err error) {
-		output, err = g.Exec(ctx, cluster+"-0-0", append([]string{
+	k.Eventually("etcdctl succeeds", patience, func(ctx context.Context) (err error) {
+		output, err = k.Exec(ctx, cluster+"-0-0", append([]string{
 			"/usr/local/bin/etcdctl", "--endpoints", scheme + "://127.0.0.1:2379", "--insecure-skip-tls-verify", "--user", "root:" + password,
 		}, args...)...)
 		return err
@@ -129,7 +128,9 @@ var _ = Describe("With Argo CD", Label("argocd"), localOnly, func() {
 		manifests := edited(g.manifests, "size: 3", "size: 1", "10Gi", "1Gi", "version: 3.6.18", "version: "+live.EtcdVersion(),
 			"AGE-SECRET-KEY-YOUR-OWN", identity.String(), regexp.MustCompile(`age1\w+`).FindString(g.manifests), identity.Recipient().String(),
 			"{s3: {bucket: etcd-backups, region: eu-central-1, credentialsSecret: {name: s3}}}", string(bucket))
-		etcdctl := func(args ...string) string { return g.etcdctl("etcd", "https", "choose-your-own", args...) }
+		etcdctl := func(args ...string) string {
+			return etcdctlAsRoot(g.Kubernetes, "etcd", "https", "choose-your-own", args...)
+		}
 		backUp := func(name string) {
 			g.MustBackUp(name, "etcd", nil)
 			g.WaitBackup(name, "Ready", "Stored", patience)
@@ -209,20 +210,13 @@ var _ = Describe("With Argo CD", Label("argocd"), localOnly, func() {
 		values := func(more string) string {
 			return "{externalEtcd: {host: [a]}, etcd: {enabled: true, replicaCount: 1, persistence: {size: 1Gi}, spec: {deletionProtection: Enabled}, " + more + "}}"
 		}
-		passwords := func() (found []string) {
-			for name, key := range map[string]string{"shop-etcd": "etcd-root-password", "shop-etcd-root": "password"} {
-				secret := &corev1.Secret{}
-				Expect(g.Get(context.Background(), objectKey(g.Namespace, name), secret)).To(Succeed())
-				found = append(found, string(secret.Data[key]))
-			}
-			return found
-		}
+		passwords := func() []string { return chartPasswords(g.Kubernetes) }
 		g.commit("values.yaml", values(""))
 		g.argo.Apply(g.application)
 		g.await("Succeeded")
 		g.WaitSettled("shop-etcd", patience)
 		first, member := passwords()[0], g.read("pod/shop-etcd-0-0", "{.metadata.uid}")
-		g.etcdctl("shop-etcd", "http", first, "put", "key", "value")
+		etcdctlAsRoot(g.Kubernetes, "shop-etcd", "http", first, "put", "key", "value")
 
 		By("adding an ignored value, and reverting that")
 		g.commit("values.yaml", values("metrics: {enabled: true}, service: {annotations: {a: b}}"))
@@ -236,12 +230,12 @@ var _ = Describe("With Argo CD", Label("argocd"), localOnly, func() {
 		By("changing the password in the operator's Secret")
 		g.Shell(`kubectl patch secret shop-etcd-root --patch '{"stringData":{"password":"second"}}' --namespace ` + g.Namespace)
 		Eventually(passwords, patience, "1s").Should(HaveEach("second"))
-		g.etcdctl("shop-etcd", "http", "second", "get", "key")
+		etcdctlAsRoot(g.Kubernetes, "shop-etcd", "http", "second", "get", "key")
 
 		By("deleting the Application of a protected cluster that has its password from Git")
 		g.commit("values.yaml", values("auth: {rbac: {rootPassword: third}}"))
 		g.await("Succeeded")
-		g.etcdctl("shop-etcd", "http", "third", "get", "key")
+		etcdctlAsRoot(g.Kubernetes, "shop-etcd", "http", "third", "get", "key")
 		g.argo.Shell(g.onApplication("delete --wait=false"))
 		Eventually(func() string { return g.argo.Shell(g.onApplication("get --output jsonpath={.status.conditions}")) }, patience, "1s").Should(ContainSubstring("on the object itself"))
 		g.stays("etcdcluster/shop-etcd secret/shop-etcd")

@@ -56,6 +56,12 @@ any other one gets the chart's Secret. A parent chart may pass a context that ha
   (eq (include "etcd-cluster.rootSecret" .) (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" | toJson)) }}true{{ end }}
 {{- end }}
 
+{{/* Not empty if the chart has a Secret with the root password. */}}
+{{- define "etcd-cluster.hasSecret" -}}
+{{- $rbac := .Values.auth.rbac }}
+{{- if or (include "etcd-cluster.generatesPassword" .) (and (include "etcd-cluster.auth" .) $rbac.rootPassword (not $rbac.existingSecret)) }}true{{ end }}
+{{- end }}
+
 {{/* The Services of Bitnami's chart that the EtcdCluster does not have anyway, as JSON. The arguments are the root context and the aliases to keep. */}}
 {{- define "etcd-cluster.aliases" -}}
 {{- with first . }}

@@ -58,10 +58,10 @@ the dict with the spec and the annotations, and the root context.
 {{- $problems = append $problems (printf "%[1]sauth.rbac.existingSecret: set it to %[2]s and %[1]sauth.rbac.existingSecretPasswordKey to %[3]s, or set another password"
   $prefix $secret.name ($secret.key | default "password")) }}
 {{- else if $auth.rootSecret }}
-{{- else if $secret }}{{ $_ := set $auth "rootSecret" $secret }}
-{{- else if and (lookup "v1" "Secret" $root.Release.Namespace $default) (not (contains "RootPasswordUnknown" (toJson $live.status))) }}
-{{- /* Once the spec names it, its password would replace another one in the data. */}}
-{{- $_ := set $auth "rootSecret" (dict "name" $default) }}
+{{- else if and $secret (ne (dig "metadata" "annotations" "etcd-cluster/generated-secret" "" $live) $default) }}{{ $_ := set $auth "rootSecret" $secret }}
+{{- else }}
+{{- /* With the annotation, the operator still manages its default Secret. */}}
+{{- $_ := list (set $auth "rootSecret" (dict "name" $default)) (set $object.annotations "etcd-cluster/generated-secret" $default) }}
 {{- end }}
 {{- with $problems }}
 {{- fail (printf "these values omit a protection of EtcdCluster %s. Nothing was changed.\n- %s" $name (join "\n- " .)) }}

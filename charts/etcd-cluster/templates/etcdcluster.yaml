@@ -91,7 +91,7 @@
   "commonLabels" (include "etcd-cluster.strings" $values.commonLabels | fromJson))) }}
 {{- $placement := pick $values "affinity" "topologySpreadConstraints" | toJson }}
 {{- $object := dict "spec" (mergeOverwrite $spec $values.spec) "annotations" dict }}
-{{- if include "etcd-cluster.generatesPassword" . }}
+{{- if and (include "etcd-cluster.hasSecret" .) (not $values.existingCluster) }}
 {{- $_ := set $object.annotations "etcd-cluster/generated-secret" (include "etcd-cluster.fullname" .) }}
 {{- end }}
 {{- $ttl := and ($values.auth.token).ttl (include "etcd-cluster.flagValue" (list . "auth-token-ttl" $values.auth.token.ttl)) }}

@@ -1,6 +1,6 @@
 {{- $rbac := .Values.auth.rbac }}
 {{- $generated := include "etcd-cluster.generatesPassword" . }}
-{{- if or $generated (and (include "etcd-cluster.auth" .) $rbac.rootPassword (not $rbac.existingSecret)) }}
+{{- if include "etcd-cluster.hasSecret" . }}
 {{- $name := include "etcd-cluster.name" . }}
 {{- $password := include "etcd-cluster.string" $rbac.rootPassword | b64enc }}
 {{- $stored := lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) | dig "data" "etcd-root-password" "" }}

@@ -3,6 +3,7 @@ package auth
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,15 +11,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
-// A root password that the cluster chart generates is in two Secrets: the chart's, which the spec names and parents of Bitnami's chart
-// read, and <cluster>-root. The operator keeps them equal. It also generates the password if the chart cannot, as under Argo CD.
+// The cluster chart's root password is in two Secrets: the chart's, which the spec names and parents of Bitnami's chart read, and
+// <cluster>-root. The operator keeps them equal. It also generates the password if the chart cannot, as under Argo CD.
 const (
-	// chartSecretAnnotation on an EtcdCluster names the chart's Secret.
-	chartSecretAnnotation = "etcd-cluster/generated-secret" //nolint:gosec // It is a name.
-	// chartGeneratedAnnotation marks the Secret itself.
+	// chartGeneratedAnnotation marks a Secret whose password is not in the values. The operator writes no other.
 	chartGeneratedAnnotation = "etcd-cluster/generated"
 	// chartPasswordKey has the password in the chart's Secret. In <cluster>-root it has the last one that both had, which shows the side that changed.
 	chartPasswordKey = "etcd-root-password" //nolint:gosec // It is a name.
@@ -26,10 +26,10 @@ const (
 	provisionalPrefix = "provisional-"
 )
 
-// HasChartSecret reports whether spec.security.auth.rootSecret has a generated password of the cluster chart.
+// HasChartSecret reports whether spec.security.auth.rootSecret is the Secret of the cluster chart.
 func HasChartSecret(c resources.Cluster) bool {
 	root := c.Names().RootPassword()
-	return root.Key == chartPasswordKey && root.Name == c.Annotations[chartSecretAnnotation]
+	return root.Key == chartPasswordKey && root.Name == c.Annotations[naming.AnnotationChartSecret]
 }
 
 // chartSecrets are the two Secrets. Each is nil if it does not exist, and root also if it belongs to another object.
@@ -53,21 +53,29 @@ func chartPassword(secret *corev1.Secret) string {
 // wanted returns the password that both Secrets should have, or "" for a new one, and whether they need a write.
 func (s chartSecrets) wanted(c resources.Cluster) (password string, due bool) {
 	inChart, inRoot, last := chartPassword(s.chart), Password(s.root), chartPassword(s.root)
+	writable := s.chart != nil && s.chart.Annotations[chartGeneratedAnnotation] == "true"
 	switch {
-	case s.chart != nil && s.chart.Annotations[chartGeneratedAnnotation] != "true":
-		return "", false
-	case s.chart == nil && c.Annotations["meta.helm.sh/release-name"] != "":
-		return "", false // Helm would refuse to adopt it. Its next upgrade creates the Secret again.
 	case inChart == "":
-		return inRoot, true
+		// Helm would refuse to adopt a Secret of the operator. Its next upgrade creates the Secret again.
+		return inRoot, writable || s.chart == nil && !isHelmRelease(c)
 	case s.rootIsTaken, !usable([]byte(inChart)):
 		return "", false
-	case last == "" && inRoot != "" && inRoot != inChart && s.isGenerated():
-		return "", false // They were never equal, and either may have the only copy of the data's password.
-	case inChart == last && inRoot != "":
-		return inRoot, inRoot != inChart || AuthSecretDue(c, s.root)
+	case inRoot == inChart:
+		return inChart, last != inChart || AuthSecretDue(c, s.root)
+	case inRoot == "", !writable:
+		return inChart, true
+	case inChart == last, last != "" && isEdited(s.root, KeyPassword) && !isEdited(s.chart, chartPasswordKey):
+		return inRoot, true // The user's change also outlasts a rollback to a revision with the earlier password.
 	}
-	return inChart, true
+	// If they were never equal, either may have the only copy of the data's password.
+	return inChart, last != "" || !s.isGenerated()
+}
+
+func isHelmRelease(c resources.Cluster) bool { return c.Annotations["meta.helm.sh/release-name"] != "" }
+
+// isEdited reports whether another field manager than the operator or Helm has written a password.
+func isEdited(secret *corev1.Secret, key string) bool {
+	return isWrittenBy(secret, key, func(manager string) bool { return manager != naming.FieldManager && !strings.Contains(manager, "helm") })
 }
 
 // isGenerated reports whether the password must not replace one that the data has, because the user has chosen it in neither Secret.
@@ -81,8 +89,10 @@ func (s chartSecrets) isGenerated() bool {
 func (a *State) checkChartSecret(ctx context.Context, live client.Reader, c resources.Cluster) error {
 	name := c.Names().RootPassword().Name
 	secrets, err := readChartSecrets(ctx, live, c, a.secrets[name])
-	if _, due := secrets.wanted(c); due && a.Wanted {
-		a.SecretsDue = append(a.SecretsDue, name)
+	if password, due := secrets.wanted(c); due && a.Wanted {
+		if a.SecretsDue = append(a.SecretsDue, name); password != "" {
+			a.OwnersDue = append(a.OwnersDue, name)
+		}
 	}
 	if secrets.isGenerated() {
 		a.GeneratedRoot = name
@@ -115,7 +125,11 @@ func writeChartSecrets(ctx context.Context, w *kube.Writer, c resources.Cluster,
 	case chartPassword(chart) != password:
 		filled := chart.DeepCopy()
 		filled.Data = data
-		err = w.Patch(ctx, chart, filled)
+		if err = w.Patch(ctx, chart, filled); err == nil && isHelmRelease(c) {
+			// Helm 4 would refuse to change a field that the operator owns.
+			filled.ManagedFields = slices.DeleteFunc(filled.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == naming.FieldManager })
+			err = w.Patch(ctx, chart, filled)
+		}
 	}
 	if err != nil || secrets.rootIsTaken {
 		return err

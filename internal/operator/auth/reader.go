@@ -198,9 +198,13 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 // isGenerated reports whether the operator has written the password in a Secret. A user who changes it becomes the manager
 // of that field. Unlike an annotation, this also works for the Secrets of earlier releases.
 func isGenerated(secret *corev1.Secret, key string) bool {
+	return isWrittenBy(secret, key, func(manager string) bool { return manager == naming.FieldManager })
+}
+
+func isWrittenBy(secret *corev1.Secret, key string, matches func(manager string) bool) bool {
 	return slices.ContainsFunc(secret.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		fields, _ := json.Marshal(entry.FieldsV1)
-		return entry.Manager == naming.FieldManager && bytes.Contains(fields, []byte(`"f:`+key+`"`))
+		return matches(entry.Manager) && bytes.Contains(fields, []byte(`"f:`+key+`"`))
 	})
 }
 

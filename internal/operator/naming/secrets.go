@@ -15,10 +15,14 @@ import (
 // OperatorAuthSecret is the name of the Secret with the password of the operator's own user.
 func (c Cluster) OperatorAuthSecret() string { return c.Name + "-operator-auth" }
 
+// AnnotationChartSecret names, on an EtcdCluster, the Secret in which the cluster chart lets the operator manage the root password.
+const AnnotationChartSecret = "etcd-cluster/generated-secret" //nolint:gosec // It is a name.
+
 // RootSecret is the name of the Secret with root's password, and whether the operator makes it.
 func (c Cluster) RootSecret() (name string, made bool) {
+	// The cluster chart names the default Secret so that Helm can roll back.
 	if named := c.Spec.Security.Auth.RootSecret; named != nil {
-		return named.Name, false
+		return named.Name, *named == (v1alpha1.AuthSecret{Name: c.DefaultRootSecret()}) && named.Name == c.Annotations[AnnotationChartSecret]
 	}
 	return c.DefaultRootSecret(), true
 }

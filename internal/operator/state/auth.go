@@ -37,7 +37,7 @@ type Auth struct {
 	Roles []AuthRole
 	// SecretsDue are the operator's own Secrets of passwords that have to be written.
 	SecretsDue []string
-	// OwnersDue are the ones among them that have their password, and only need another owner or other labels.
+	// OwnersDue are the ones among them that need no new password: only another owner, other labels, or a copy of the password.
 	OwnersDue []string
 	// GeneratedRoot is the Secret with the root password if the operator has generated that password, and otherwise empty.
 	GeneratedRoot string

@@ -1,9 +1,14 @@
 package preview
 
 import (
+	"context"
 	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 )
 
@@ -25,6 +30,17 @@ func (p *play) noteSideEffects(decided decision.Decision) {
 	if _, backsUp := decided.Report.Condition(v1alpha1.ConditionBackedUpForHibernation); backsUp && len(decided.Actions) > 0 {
 		p.note("the members stop only after a final backup, whose duration is not included")
 	}
+}
+
+// DeletedBackups counts the scheduled backups that the retention deletes only because of a change.
+func DeletedBackups(ctx context.Context, from client.Reader, before, after *v1alpha1.EtcdCluster) (int, error) {
+	now := time.Now()
+	expired, err := backup.Expired(ctx, from, after, now)
+	if err != nil || len(expired) == 0 {
+		return 0, err
+	}
+	anyway, err := backup.Expired(ctx, from, before, now)
+	return len(slices.DeleteFunc(expired, func(name string) bool { return slices.Contains(anyway, name) })), err
 }
 
 func (p *play) note(text string) {

@@ -227,7 +227,7 @@ spec: {services: {client: {name: demo}}, security: {auth: {mode: Enabled}, tls: 
 		if output, err := r.run("helm", strings.Fields(step[0])...); err != nil {
 			t.Fatal(step[0], err, output)
 		}
-		r.requireField("etcdcluster/demo", "{..rootSecret.name}", step[1])
+		r.requireField("etcdcluster/demo", "{..rootSecret.name} {.metadata.annotations.etcd-cluster/generated-secret}", step[1]+" "+step[1])
 	}
 	if output, err := r.run("helm", "uninstall", "demo"); err != nil {
 		t.Fatal(err, output)

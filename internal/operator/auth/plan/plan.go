@@ -46,6 +46,9 @@ func Decide(v *state.View) *Plan {
 	case !v.Auth.Wanted && old == nil:
 		a.Condition = unmanagedAuthCondition(v)
 	case refused != "":
+		for _, name := range v.Auth.OwnersDue { // The password that the user has supplied may have to be copied first.
+			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
+		}
 		a.setCondition(reporting.False, v1alpha1.ReasonLoginRefused, refused)
 	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
