@@ -28,7 +28,7 @@ type S3Store struct {
 	// Bucket is the name of an existing bucket.
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=63
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')`,message="a bucket is given by its name alone, without s3:// and a path: lower-case letters, digits, - and ., e.g. etcd-backups"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9]([A-Za-z0-9_:-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?)*$')`,message="a bucket is given by its name alone, without s3:// and a path: letters, digits, -, _ and ., e.g. etcd-backups"
 	// +required
 	Bucket string `json:"bucket"`
 
@@ -43,7 +43,7 @@ type S3Store struct {
 	// Region of the bucket.
 	// +kubebuilder:default="us-east-1"
 	// +kubebuilder:validation:MaxLength=64
-	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9][a-z0-9-]*$')`,message="a region has lower-case letters, digits and -, e.g. eu-central-1"
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_.:-]+$')`,message="a region has letters, digits, -, _, . and :, e.g. eu-central-1"
 	// +optional
 	Region string `json:"region,omitempty"`
 

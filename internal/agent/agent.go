@@ -121,7 +121,7 @@ func (a Agent) doWithStore(ctx context.Context, t task.Task) (task.Result, error
 	case task.Delete:
 		return task.Result{}, a.remove(ctx, s, t)
 	case task.DeleteNamed:
-		return task.Result{}, deleteNamed(ctx, s, *t.Deletion)
+		return task.Result{}, a.deleteNamed(ctx, s, *t.Deletion)
 	case task.List:
 		return task.Result{}, a.list(ctx, s, t)
 	case task.Survey:

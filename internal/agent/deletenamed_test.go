@@ -45,7 +45,7 @@ func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
 			}
 			paths := map[string]bool{directory + "a-1": true}
 			paths[directory+c.other] = !c.optional
-			err = deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
+			err = Agent{}.deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
 			if (err == nil) != (c.problem == "") || err != nil && !strings.Contains(err.Error(), c.problem) {
 				t.Errorf("got %v, want %q", err, c.problem)
 			}

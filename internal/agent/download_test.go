@@ -48,7 +48,7 @@ func (a *archiver) download(t *testing.T, arguments ...string) (string, error) {
 		pod := a.Agent
 		pod.Output, order.Store, order.Identity = out, a.task.Store, order.Identity && a.task.Identity
 		if err := pod.Download(t.Context(), order, in); err != nil {
-			t.Log(err)
+			t.Log(err, out.(plugintest.ExecOutput).Fail(err))
 		}
 	})
 	return plugintest.Run(t, k, append([]string{"backups", "download", "--image", "agent"}, arguments...), protect.Group)
@@ -128,7 +128,7 @@ func TestDownload_WritesSnapshotsThatEtcdServes(t *testing.T) {
 
 func TestDownload_RefusesADamagedBackup(t *testing.T) {
 	_, url := etcd(t)
-	damage := regexp.MustCompile("truncated or corrupt|does not match the backup")
+	damage := regexp.MustCompile("is corrupt|does not match the backup|may be corrupted")
 	for name, a := range map[string]*archiver{"plain": newArchiver(t, url), "encrypted": newReader(t, url)} {
 		m := a.backUpAs(t, "first")
 		whole, err := a.download(t, "first", "--file", "-")

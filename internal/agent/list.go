@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -18,18 +19,23 @@ import (
 // list tells all backups whose paths begin with the name of the task, and how far the archives of their clusters reach.
 func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error {
 	var only string
-	objects, err := s.List(ctx, t.Name)
+	l, clusters, err := listJoined(ctx, s, t.Name)
 	// A bucket policy may allow only one namespace.
 	if own := t.Cluster.Namespace + "/"; errors.Is(err, objectstore.ErrDenied) && own != "/" && strings.HasPrefix(own, t.Name) {
 		t.Name, only = own, own
-		objects, err = s.List(ctx, t.Name)
+		l, clusters, err = listJoined(ctx, s, t.Name)
 	}
 	if err != nil {
 		return err
 	}
-	all, err := listing{s, t.Name, objects}.describe(ctx, t.ListSpecs)
+	all, err := l.describe(ctx, t.ListSpecs)
 	if err != nil {
 		return err
+	}
+	for _, directory := range slices.Sorted(maps.Keys(clusters)) {
+		if t.ListSpecs {
+			all = append(all, task.Found{Cluster: clusters[directory]})
+		}
 	}
 	out := json.NewEncoder(a.Output)
 	for _, found := range all {
@@ -48,12 +54,38 @@ type listing struct {
 	objects []objectstore.Object
 }
 
+// listJoined lists a prefix with the segments of its archives joined, and returns the totals of each cluster by its directory.
+func listJoined(ctx context.Context, s objectstore.Store, prefix string) (l listing, clusters map[string]*task.FoundCluster, err error) {
+	l, first := listing{Store: s, prefix: prefix}, ""
+	add := func(o objectstore.Object) bool {
+		if first == "" || o.Name == first { // A retry starts the listing again.
+			first, l.objects, clusters = o.Name, nil, map[string]*task.FoundCluster{}
+		}
+		if n := len(l.objects); n == 0 || !archive.Join(&l.objects[n-1], o) {
+			l.objects = append(l.objects, o)
+		}
+		if owner, directory := task.AtPath(o.Name); directory != "" {
+			c := cmp.Or(clusters[owner.Path()], &task.FoundCluster{Cluster: owner})
+			if clusters[owner.Path()], c.Objects, c.Size = c, c.Objects+1, c.Size+o.Size; o.Modified.After(c.Modified) {
+				c.Modified = o.Modified
+			}
+			if archive.IsSegment(cluster(task.Task{Cluster: owner}), o.Name) {
+				c.ArchiveSize += o.Size
+			}
+		}
+		return true
+	}
+	err = objectstore.Walk(ctx, s, prefix, add)
+	slices.SortFunc(l.objects, func(a, b objectstore.Object) int { return strings.Compare(a.Name, b.Name) })
+	return l, clusters, err
+}
+
 // List implements objectstore.Store.
 func (l listing) List(ctx context.Context, prefix string) ([]objectstore.Object, error) {
 	if !strings.HasPrefix(prefix, l.prefix) {
 		return l.Store.List(ctx, prefix)
 	}
-	return slices.DeleteFunc(slices.Clone(l.objects), func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix) }), nil
+	return objectstore.WithPrefix(l.objects, prefix), nil
 }
 
 // describe returns the backups and archives. With details, it adds the specs and the links.
@@ -92,15 +124,17 @@ func (l listing) describe(ctx context.Context, details bool) (all []task.Found, 
 // describeCluster returns everything but the backups of a cluster. ids has the etcd cluster ID of each backup.
 func (l listing) describeCluster(ctx context.Context, owner task.Cluster, ids map[string]string, details bool) (all []task.Found, err error) {
 	c := cluster(task.Task{Cluster: owner})
-	ranges, err := archive.Stretches(ctx, l, c)
+	ranges, err := archive.Restorable(ctx, l, c)
 	for _, r := range ranges {
 		id := ""
 		for _, base := range r.Bases {
 			id = cmp.Or(id, ids[path.Join(owner.Path(), base)])
 		}
-		all = append(all, task.Found{Archive: &task.FoundArchive{
-			Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing, ClusterID: id,
-		}})
+		found := task.FoundArchive{Cluster: owner, First: r.First, Last: r.Last, From: r.From, Until: r.Until, Missing: r.Missing, ClusterID: id, Size: r.Size}
+		for _, lag := range r.Lags {
+			found.Lags = append(found.Lags, task.Gap{From: lag.From, Until: lag.Until, Cause: "the archiver lagged"})
+		}
+		all = append(all, task.Found{Archive: &found})
 	}
 	if err != nil || !details {
 		return all, err

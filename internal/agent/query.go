@@ -72,7 +72,7 @@ func (a Agent) query(ctx context.Context, t task.Task, query task.Query, send pa
 			send(task.Reply{Note: "Read only the store, because the cluster is unreachable: " + errtext.Line(err)})
 		}
 	}
-	if query.Kind == task.Get || query.Kind == task.Diff || query.Kind == task.History {
+	if query.Kind == task.Get || query.Kind == task.Diff || query.Kind == task.History || query.Kind == task.ListKeyDeletions {
 		defer debug.SetMemoryLimit(debug.SetMemoryLimit(streamingMemory))
 		defer debug.SetGCPercent(debug.SetGCPercent(400))
 		sources = sources.ListingOnce()
@@ -108,6 +108,8 @@ func answer(ctx context.Context, sources past.Sources, t task.Task, query task.Q
 	switch query.Kind {
 	case task.History:
 		return sources.SendHistory(ctx, query, send)
+	case task.ListKeyDeletions:
+		return sources.SendDeletions(ctx, query, send)
 	case task.Get:
 		return sources.Get(ctx, query, send)
 	case task.Diff:

@@ -89,12 +89,11 @@ func digestOf(objects []objectstore.Object) string {
 // listEarlier describes all clusters with the name of one. It reads no manifest if there is no other cluster.
 func listEarlier(ctx context.Context, s objectstore.Store, own task.Cluster) ([]task.Found, error) {
 	prefix := path.Join(own.Namespace, own.Name) + "/"
-	objects, err := s.List(ctx, prefix)
+	listed, _, err := listJoined(ctx, s, prefix)
 	if err != nil {
 		return nil, err
 	}
-	listed := listing{s, prefix, objects}
-	if !slices.ContainsFunc(objects, func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix+own.UID+"/") }) {
+	if !slices.ContainsFunc(listed.objects, func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix+own.UID+"/") }) {
 		return readRecords(ctx, listed, own)
 	}
 	return listed.describe(ctx, true)

@@ -4,6 +4,7 @@
 package kubectl
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
@@ -76,6 +77,18 @@ func (c ClusterCommands) Backup() string { return c.command("backup", "--wait") 
 // ListBackups lists the content of the store.
 func (c ClusterCommands) ListBackups() string {
 	return c.in.command("etcd backups list --cluster " + c.name)
+}
+
+// RestoreKeys restores the missing keys of a selection as they were at a revision.
+func (c ClusterCommands) RestoreKeys(keys, prefixes []string, revision int64) string {
+	var flags []string
+	for _, key := range keys {
+		flags = append(flags, "--key", human.ShellQuote(key))
+	}
+	for _, prefix := range prefixes {
+		flags = append(flags, "--prefix", human.ShellQuote(prefix))
+	}
+	return c.command("restore", append(flags, fmt.Sprint("--revision ", revision), "--wait")...)
 }
 
 // AdoptBackup creates an EtcdBackup for a path in the cluster's store.

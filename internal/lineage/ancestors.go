@@ -71,3 +71,22 @@ func Obsolete(all []*Cluster) []*Cluster {
 		return !continued || needed
 	})
 }
+
+// Affected returns the remaining clusters for which the deletion of some directories changes a recovery. The dependents would get other data.
+// The resurfacing ones are no longer superseded, so a recovery would return their older data, or ask about it.
+func Affected(found []task.Found, deleted func(task.Cluster) bool) (dependents, resurfacing []*Cluster) {
+	all := Clusters(found)
+	rest := Clusters(slices.DeleteFunc(slices.Clone(found), func(f task.Found) bool { return deleted(f.Owner()) }))
+	heads := Heads(all, task.Cluster{}, "")
+	for _, c := range rest {
+		if before := Find(all, c.Cluster); before.Backup.Path != c.Backup.Path && slices.Contains(heads, before) {
+			dependents = append(dependents, c)
+		}
+	}
+	for _, c := range Heads(rest, task.Cluster{}, "") {
+		if !c.Empty() && !slices.Contains(heads, Find(all, c.Cluster)) {
+			resurfacing = append(resurfacing, c)
+		}
+	}
+	return dependents, resurfacing
+}

@@ -62,8 +62,10 @@ func TestAdvice_EveryCommandParses(t *testing.T) {
 			var arguments []reflect.Value
 			for in := range build.Type().Ins() {
 				argument := reflect.ValueOf("name")
-				if in.Kind() == reflect.Int32 {
-					argument = reflect.ValueOf(int32(3))
+				if in.Kind() == reflect.Int32 || in.Kind() == reflect.Int64 {
+					argument = reflect.ValueOf(3).Convert(in)
+				} else if in.Kind() == reflect.Slice && !build.Type().IsVariadic() {
+					argument = reflect.ValueOf([]string{"name"})
 				}
 				arguments = append(arguments, argument)
 			}

@@ -12,8 +12,45 @@ type Found struct {
 	Spec     *FoundSpec    `json:"spec,omitempty"`
 	Link     *Link         `json:"link,omitempty"`
 	Timeline *Timeline     `json:"timeline,omitempty"`
+	// Cluster has the totals of one cluster, and Total those of the listing. A [List] has the first, and the plugin adds the second.
+	Cluster *FoundCluster `json:"cluster,omitempty"`
+	Total   *Totals       `json:"total,omitempty"`
 	// End says that nothing follows.
 	End *FoundEnd `json:"end,omitempty"`
+}
+
+// Owner returns the cluster in whose directory the data or the record is.
+func (f Found) Owner() (owner Cluster) {
+	switch {
+	case f.Backup != nil:
+		owner, _ = AtPath(f.Backup.Path)
+	case f.Archive != nil:
+		owner = f.Archive.Cluster
+	case f.Spec != nil:
+		owner = f.Spec.Cluster
+	case f.Link != nil:
+		owner = f.Link.Cluster
+	case f.Timeline != nil:
+		owner = f.Timeline.Of
+	}
+	return owner
+}
+
+// Totals count objects and their bytes. ArchiveSize is the part of Size that archived changes take.
+type Totals struct {
+	Objects     int64 `json:"objects"`
+	Size        int64 `json:"size"`
+	ArchiveSize int64 `json:"archiveSize"`
+}
+
+// FoundCluster is all that a store has of one EtcdCluster: backups, archive, undo records and lineage records.
+type FoundCluster struct {
+	Cluster
+	Totals
+	// Modified is when the last object was stored.
+	Modified time.Time `json:"modified"`
+	// State is running, continued, dismissed, deleted or unknown. The plugin sets it.
+	State string `json:"state,omitempty"`
 }
 
 // FoundEnd is the end, by which it is seen whether all of it came through.
@@ -34,6 +71,9 @@ type FoundBackup struct {
 	Modified time.Time `json:"modified,omitzero"`
 	// Imported reports that it has the data of an external etcd or of a file.
 	Imported bool `json:"imported,omitempty"`
+	// EtcdBackups refer to it, and Verified reports that one of them has verified it. The plugin sets both.
+	EtcdBackups []string `json:"etcdBackups,omitempty"`
+	Verified    bool     `json:"verified"`
 	// Spec is the stored spec of the EtcdCluster. See [Task.ListSpecs].
 	Spec json.RawMessage `json:"spec,omitempty"`
 }
@@ -56,4 +96,8 @@ type FoundArchive struct {
 	ClusterID string `json:"clusterID,omitempty"`
 	// Missing is how many revisions after that are not archived, before it goes on.
 	Missing int64 `json:"missing,omitempty"`
+	// Size is the size of its changes, without the base backups.
+	Size int64 `json:"size"`
+	// Lags are the periods in which it can be restored to a revision, but not to a time.
+	Lags []Gap `json:"lags,omitempty"`
 }

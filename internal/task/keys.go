@@ -74,6 +74,8 @@ const (
 	PreviewRollback QueryKind = "PreviewRollback"
 	// ListDeletions lists the bursts of deleted Kubernetes objects in the period of Deleted.
 	ListDeletions QueryKind = "Deletions"
+	// ListKeyDeletions lists the bursts of deletions in a History.
+	ListKeyDeletions QueryKind = "KeyDeletions"
 )
 
 // Query is a question about the past. It reaches the agent on the standard input of "etcd-agent query", which writes a line with a [Reply] for each

@@ -109,13 +109,18 @@ type Task struct {
 	Deletion *BackupDeletion `json:"deletion,omitempty"`
 }
 
-// BackupDeletion names backups that a user wants to delete. The agent checks all of them before it deletes any.
+// BackupDeletion names what a user wants to delete. The agent checks all backups before it deletes any.
 type BackupDeletion struct {
 	// Paths maps the path of each backup to whether it must be in the store.
 	Paths map[string]bool `json:"paths"`
+	// Clusters are deleted whole, in this order, unless they have stored more since they were listed.
+	Clusters []FoundCluster `json:"clusters,omitempty"`
 	// DryRun only checks the paths.
 	DryRun bool `json:"dryRun,omitempty"`
 }
+
+// DeletionProgress begins the lines in which an agent reports how far a [BackupDeletion] is.
+const DeletionProgress = "Deleting "
 
 // Secondary is a store that holds a copy of a cluster's backups and archive. Its files are mounted below [SecondaryRoot].
 type Secondary struct {

@@ -50,7 +50,7 @@ func (r *run) baseMade(m baseResult) error {
 		return nil //nolint:nilerr // It is told by the status, and tried again.
 	}
 	if m.manifest.Cluster.EtcdID != r.cluster.EtcdID {
-		return fmt.Errorf("%w: the backup %q is of etcd cluster %s instead of %s", ErrDiverged, m.manifest.Name, m.manifest.Cluster.EtcdID, r.cluster.EtcdID)
+		return fmt.Errorf("%w: the backup %q is of etcd cluster %s instead of %s", errReplaced, m.manifest.Name, m.manifest.Cluster.EtcdID, r.cluster.EtcdID)
 	}
 	r.nextBase, r.baseWait = &m.manifest, newBackoff()
 	r.adoptNext()

@@ -54,7 +54,7 @@ func (r *run) takeAnswer(a answer) error {
 		r.intact = false
 		return nil //nolint:nilerr // It is told by the status, and asked again.
 	case a.cluster != r.cluster.EtcdID:
-		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, a.cluster, r.cluster.EtcdID)
+		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", errReplaced, a.cluster, r.cluster.EtcdID)
 	case a.revision < a.after:
 		return fmt.Errorf("%w: it is at revision %d, but %d is archived", ErrDiverged, a.revision, a.after)
 	case a.term < r.position.term:

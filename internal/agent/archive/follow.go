@@ -90,6 +90,8 @@ var (
 	ErrCompacted = errors.New("the cluster has compacted revisions that are not archived")
 	// ErrDiverged says that the cluster is another one, or that it was set back: its data does not continue what is archived.
 	ErrDiverged = errors.New("the cluster's data has diverged from the archive")
+	// errReplaced is the ErrDiverged of a cluster that has another etcd cluster ID.
+	errReplaced error = replacedError{}
 	// ErrGap says that etcd has left out revisions.
 	ErrGap = errors.New("the cluster skipped revisions")
 	// ErrBacklog reports a backlog that neither a snapshot nor a watch can read.
@@ -437,3 +439,9 @@ func (a *Archiver) peek(ctx context.Context, seg segment) (header, error) {
 func newBackoff() wait.Backoff {
 	return wait.Backoff{Duration: retryFirst, Factor: 2, Cap: retryLimit, Steps: math.MaxInt}
 }
+
+type replacedError struct{}
+
+func (replacedError) Error() string { return "a restore or a rollback has replaced the cluster's data" }
+
+func (replacedError) Unwrap() error { return ErrDiverged }

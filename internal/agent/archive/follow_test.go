@@ -441,6 +441,10 @@ func TestMomentsAtWhichTheArchiverWasBehind(t *testing.T) {
 			t.Errorf("at this moment the archiver was behind: %v", err)
 		}
 	}
+	if listed, err := archive.Restorable(t.Context(), s, owner); err != nil || len(listed[0].Lags) != 1 ||
+		listed[0].Lags[0].From.After(base.Ended) || listed[0].Lags[0].Until.Before(base.Ended) {
+		t.Errorf("the listing does not show that period: %+v, %v", listed, err)
+	}
 	recovered, _ := m.recovered(t, s, "3.6", archive.Target{Time: now}, "")
 	recovered.same(t, want)
 	m.recovered(t, s, "3.6", archive.Target{Revision: 1}, "")

@@ -31,6 +31,8 @@ type segment struct {
 	object      string
 	first, last int64
 	until       time.Time
+	// behindSince is the header's BehindSince. Segments of earlier releases do not have it in their names.
+	behindSince time.Time
 	size        int64
 	// stored is when it came, by the store's clock.
 	stored time.Time
@@ -66,7 +68,11 @@ func baseObject(c snapshot.Cluster, history string, m snapshot.Manifest) string 
 }
 
 func segmentObject(c snapshot.Cluster, history string, first, last int64, until time.Time) string {
-	return path.Join(root(c), history, segmentsName, fmt.Sprintf("%020d-%020d-%s", first, last, until.UTC().Format(moment)))
+	return path.Join(root(c), history, segmentsName, segmentName(first, last, until))
+}
+
+func segmentName(first, last int64, until time.Time) string {
+	return fmt.Sprintf("%020d-%020d-%s", first, last, until.UTC().Format(moment))
 }
 
 // parseName takes the name of a mark or a segment apart; rest is what comes after the time.
@@ -113,8 +119,10 @@ func list(ctx context.Context, s objectstore.Store, c snapshot.Cluster) ([]histo
 		switch {
 		case parts[1] == basesName && rest != "" && last >= first:
 			h.bases = append(h.bases, base{object: o.Name, revision: first, lastRevision: last, ended: at, backup: rest, stored: o.Modified})
-		case parts[1] == segmentsName && rest == "":
-			h.segments = append(h.segments, segment{object: o.Name, first: first, last: last, until: at, size: o.Size, stored: o.Modified})
+		case parts[1] == segmentsName:
+			if since, err := time.Parse(moment, rest); err == nil || rest == "" {
+				h.segments = append(h.segments, segment{object: o.Name, first: first, last: last, until: at, behindSince: since, size: o.Size, stored: o.Modified})
+			}
 		}
 	}
 	for _, h := range all {
@@ -200,4 +208,20 @@ func Contains(c snapshot.Cluster, object string) bool { return strings.HasPrefix
 // IsSegment reports whether an object is a segment of a cluster's archive. The names in one directory grow with their revisions.
 func IsSegment(c snapshot.Cluster, object string) bool {
 	return Contains(c, object) && path.Base(path.Dir(object)) == segmentsName
+}
+
+// Join extends a segment by the next object of a listing, and reports whether that continues it. The result is no object of the store,
+// but [Stretches] finds the same in it. A listing then needs memory for each gap, and not for each segment.
+func Join(joined *objectstore.Object, next objectstore.Object) bool {
+	directory, name := path.Split(joined.Name)
+	first, last, until, rest, ok := parseName(name)
+	nextFirst, nextLast, nextUntil, nextRest, nextOK := parseName(strings.TrimPrefix(next.Name, directory))
+	if !ok || !nextOK || rest+nextRest != "" || path.Base(directory) != segmentsName || nextFirst < first || nextFirst > last+1 {
+		return false
+	}
+	if nextLast > last || nextLast == last && nextUntil.After(until) {
+		joined.Name = directory + segmentName(first, nextLast, nextUntil)
+	}
+	joined.Size += next.Size
+	return true
 }

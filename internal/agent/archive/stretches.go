@@ -1,8 +1,11 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +21,9 @@ type Stretch struct {
 	Missing int64
 	// Bases are the names of its base backups.
 	Bases []string
+	// Size is that of its segments. Lags are the periods whose changes were received so late that their times are unknown.
+	Size int64
+	Lags []Gap
 }
 
 // String says from where to where it reaches, and what is missing after it.
@@ -35,12 +41,41 @@ func Stretches(ctx context.Context, s objectstore.Store, c snapshot.Cluster) ([]
 	return stretchesOf(all), err
 }
 
+// Restorable is like [Stretches], without the base backups that have been deleted and the changes that need them.
+func Restorable(ctx context.Context, s objectstore.Store, c snapshot.Cluster) ([]Stretch, error) {
+	all, err := list(ctx, s, c)
+	for i := range all {
+		all[i].bases = slices.DeleteFunc(all[i].bases, func(b base) bool {
+			manifest, failed := s.List(ctx, path.Join(c.Folder(), b.backup, snapshot.ManifestName))
+			err = cmp.Or(err, failed)
+			return len(manifest) == 0
+		})
+	}
+	return stretchesOf(all), err
+}
+
+// stretchFrom begins a stretch with a base and its segments.
+func stretchFrom(b base, c chain) Stretch {
+	s := Stretch{First: b.lastRevision, From: b.ended}
+	for _, seg := range c.segments {
+		s.Size += seg.size
+		switch last := len(s.Lags) - 1; {
+		case seg.behindSince.IsZero():
+		case last >= 0 && !seg.behindSince.After(s.Lags[last].Until):
+			s.Lags[last].Until = seg.until
+		default:
+			s.Lags = append(s.Lags, Gap{From: seg.behindSince, Until: seg.until})
+		}
+	}
+	return s
+}
+
 func stretchesOf(all []history) (stretches []Stretch) {
 	for _, h := range all {
 		for n, b := range h.bases {
 			c := h.chain(b)
 			if n == 0 || b.revision > stretches[len(stretches)-1].Last {
-				stretches = append(stretches, Stretch{First: b.lastRevision, From: b.ended})
+				stretches = append(stretches, stretchFrom(b, c))
 			}
 			s := &stretches[len(stretches)-1]
 			s.Last, s.Until, s.Missing, s.Bases = c.last, c.until, 0, append(s.Bases, b.backup)

@@ -96,6 +96,9 @@ func (b *batch) seal(at position, confirmed time.Time) {
 // upload stores a segment, and tries again until the context ends.
 func (r *run) upload(ctx context.Context, b *batch) uploaded {
 	out := uploaded{batch: b, object: segmentObject(r.cluster, r.history, b.first, b.last, b.until)}
+	if !b.behindSince.IsZero() && b.last >= b.first { // A listing then shows which times cannot be restored.
+		out.object += "-" + b.behindSince.Format(moment)
+	}
 	out.unknown, out.err = r.writeLeases(ctx, b)
 	if out.err != nil {
 		return out

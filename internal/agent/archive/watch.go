@@ -35,7 +35,7 @@ func (r *run) take(m stream.Message) error {
 		return r.wait(m)
 	}
 	if id := fmt.Sprintf("%x", w.Header.GetClusterId()); id != r.cluster.EtcdID {
-		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", ErrDiverged, id, r.cluster.EtcdID)
+		return fmt.Errorf("%w: its etcd cluster ID is %s instead of %s", errReplaced, id, r.cluster.EtcdID)
 	}
 	if w.CompactRevision > 0 {
 		return fmt.Errorf("%w: it is compacted up to %d, but the archive needs %d and later", ErrCompacted, w.CompactRevision, r.position.revision)

@@ -75,8 +75,9 @@ func NewS3(o task.S3, access Access) (*S3, error) {
 	s.options.Region = cmp.Or(s3utils.GetRegionFromURL(*endpoint), o.Region)
 	s.credentials = s3Credentials(access.CredentialsFolder, identify)
 	lookup := minio.BucketLookupDNS
-	// A certificate for *.s3.example.com is good for no name with one more dot.
-	if s.pathStyle = o.PathStyle || s.secure && strings.Contains(o.Bucket, "."); s.pathStyle {
+	// A certificate for *.s3.example.com is good for no name with one more dot. A host name has no upper case, _ or : either.
+	isHostName := o.Bucket == strings.ToLower(o.Bucket) && !strings.ContainsAny(o.Bucket, "_:")
+	if s.pathStyle = o.PathStyle || !isHostName || s.secure && strings.Contains(o.Bucket, "."); s.pathStyle {
 		lookup = minio.BucketLookupPath
 	}
 	if s.core, err = s.newClient(endpoint, lookup); err != nil {

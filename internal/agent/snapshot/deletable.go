@@ -17,7 +17,7 @@ func CheckDeletable(ctx context.Context, s objectstore.Store, c Cluster, name st
 	}
 	for _, object := range objects {
 		file := strings.TrimPrefix(object.Name, prefix)
-		if strings.Contains(file, "/") || file != manifestName && !strings.HasPrefix(file, snapshotName) {
+		if strings.Contains(file, "/") || file != ManifestName && !strings.HasPrefix(file, snapshotName) {
 			return false, fmt.Errorf("%q is a directory, not a backup: it contains %q", c.folder(name), file)
 		}
 	}

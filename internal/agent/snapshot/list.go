@@ -61,7 +61,7 @@ func loadAll(ctx context.Context, s objectstore.Store, objects []objectstore.Obj
 	for _, object := range objects {
 		folder, base := path.Split(object.Name)
 		cluster, name, err := ParsePath(strings.TrimSuffix(folder, "/"))
-		if base != manifestName || err != nil {
+		if base != ManifestName || err != nil {
 			continue // It is not ours.
 		}
 		m, err := Load(ctx, s, cluster, name)
@@ -111,7 +111,7 @@ func unfinished(ctx context.Context, s objectstore.Store, prefix string, now tim
 	manifests, snapshots := map[string]bool{}, map[string]int{}
 	for _, object := range objects {
 		switch folder, base := path.Split(object.Name); {
-		case base == manifestName:
+		case base == ManifestName:
 			manifests[folder] = true
 		case strings.HasPrefix(base, snapshotName):
 			snapshots[folder]++

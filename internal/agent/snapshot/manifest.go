@@ -27,7 +27,8 @@ const (
 	// Age is the only encryption there is.
 	Age = "age"
 
-	manifestName = "manifest.json"
+	// ManifestName is the object without which a backup does not exist.
+	ManifestName = "manifest.json"
 	snapshotName = "snapshot-"
 	// manifestLimit is more than what is ever written: a manifest has the spec of the EtcdCluster, which is up to 1.5 MiB without its line breaks.
 	manifestLimit = 16 << 20
@@ -129,7 +130,7 @@ func (m Manifest) write(ctx context.Context, s objectstore.Store) (Manifest, err
 	if err != nil {
 		return Manifest{}, err
 	}
-	err = s.Put(ctx, path.Join(m.Cluster.folder(m.Name), manifestName), bytes.NewReader(content))
+	err = s.Put(ctx, path.Join(m.Cluster.folder(m.Name), ManifestName), bytes.NewReader(content))
 	if !errors.Is(err, objectstore.ErrExists) {
 		return m, err
 	}
@@ -145,7 +146,7 @@ func (m Manifest) write(ctx context.Context, s objectstore.Store) (Manifest, err
 // nothing. If the store was told to keep an object, the error says so, and the others are removed.
 func Delete(ctx context.Context, s objectstore.Store, c Cluster, name string) error {
 	folder := c.folder(name)
-	if err := s.Delete(ctx, path.Join(folder, manifestName)); err != nil {
+	if err := s.Delete(ctx, path.Join(folder, ManifestName)); err != nil {
 		return err
 	}
 	objects, err := s.List(ctx, folder+"/")
@@ -173,7 +174,7 @@ var ErrUnusable = errors.New("the backup cannot be used")
 // Load reads the manifest of the backup called name, and refuses what this program does not understand or what was made of
 // another cluster.
 func Load(ctx context.Context, s objectstore.Store, c Cluster, name string) (Manifest, error) {
-	object := path.Join(c.folder(name), manifestName)
+	object := path.Join(c.folder(name), ManifestName)
 	content, err := readManifest(ctx, s, object)
 	if errors.Is(err, objectstore.ErrNotFound) {
 		return Manifest{}, fmt.Errorf("%w: %w", err, ErrNoBackup)

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -124,6 +125,9 @@ func fieldsOf(store *v1alpha1.BackupStore, counts func(field string) bool) map[s
 	for _, described := range content {
 		if fields, is := described.(map[string]any); is {
 			maps.DeleteFunc(fields, func(field string, _ any) bool { return !counts(field) })
+			if endpoint, has := fields["endpoint"].(string); has {
+				fields["endpoint"] = strings.TrimRight(endpoint, "/")
+			}
 		}
 	}
 	return content

@@ -45,7 +45,7 @@ func Stream(
 	ctx context.Context, k *cli.Client, agent jobs.Agent, subcommand string, input io.Reader, read func(io.Reader) error,
 ) error {
 	return withIdleAgent(ctx, k, agent, func(pod *corev1.Pod) error {
-		return readWhileRunning(ctx, read, func(ctx context.Context, out io.Writer) error {
+		err := readWhileRunning(ctx, read, func(ctx context.Context, out io.Writer) error {
 			var log bytes.Buffer
 			err := k.Exec(ctx, pod.Name, jobs.AgentContainer, []string{task.Etcd + "/etcd-agent", subcommand},
 				cli.Streams{In: input, Out: out, Err: &log})
@@ -56,7 +56,22 @@ func Stream(
 			}
 			return err
 		})
+		return explain(ctx, k, pod, err)
 	})
+}
+
+// explain replaces the failure of an agent with its cause, if the command or the pod was stopped.
+func explain(ctx context.Context, k *cli.Client, pod *corev1.Pod, err error) error {
+	if err == nil {
+		return nil
+	}
+	_, stopped := k.WhyStopped(ctx, pod.Name)
+	return cmp.Or(stopped, err)
+}
+
+// Incomplete is the error for an answer that has ended early, although the agent has reported no failure.
+func Incomplete(cause error) error {
+	return cli.Unknown(fmt.Errorf("the agent's answer is incomplete: %w; the connection has ended early, as it does if the output is not read for a minute; retry", cause))
 }
 
 // withIdleAgent starts a pod whose agent only waits, and deletes it after use has returned.
@@ -75,15 +90,14 @@ func withIdleAgent(ctx context.Context, k *cli.Client, agent jobs.Agent, use fun
 		return err
 	}
 	if deadline, has := ctx.Deadline(); has {
-		job.Spec.ActiveDeadlineSeconds = new(int64(time.Until(deadline).Seconds()) + 1)
+		// The command must time out first, whatever the clock of the Job controller says.
+		job.Spec.ActiveDeadlineSeconds = new(int64((time.Until(deadline) + time.Minute).Seconds()))
 	}
 	if err := k.CreateJob(ctx, job); err != nil {
 		return fmt.Errorf("creating a pod to read the keys: %w", err)
 	}
 	defer k.DeleteJob(ctx, job)
-	pod, container, err := k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool {
-		return s.State.Running != nil || s.State.Terminated != nil
-	})
+	pod, container, err := k.PodOf(ctx, job, hasStarted)
 	if err != nil {
 		return err
 	}

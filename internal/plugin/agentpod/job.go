@@ -3,6 +3,7 @@
 package agentpod
 
 import (
+	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -47,20 +48,51 @@ func temporaryJob(ctx context.Context, k *cli.Client, name string, agent jobs.Ag
 // List has an agent list the store of a backup, and is what it has found.
 func List(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list task.Task) ([]task.Found, error) {
 	list.Kind, list.Cluster.Namespace = task.List, cmp.Or(list.Cluster.Namespace, k.Namespace)
-	job, err := Start(ctx, k, "etcd-list-", backup, list)
+	job, err := start(ctx, k, "etcd-list-", backup, list)
 	if err != nil {
 		return nil, err
 	}
 	defer k.DeleteJob(ctx, job)
-	pod, err := Await(ctx, k, job)
+	pod, err := await(ctx, k, job)
 	if err != nil {
 		return nil, err
 	}
-	return readFound(ctx, k, pod)
+	found, err := readFound(ctx, k, pod)
+	return found, explain(ctx, k, pod, err)
 }
 
-// Start creates a Job that runs a task on the store of a backup. The caller deletes it.
-func Start(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.EtcdBackup, t task.Task) (*batchv1.Job, error) {
+// Delete has an agent delete data from the store of a backup, and prints its progress.
+func Delete(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, deletion task.BackupDeletion, progress io.Writer) error {
+	job, err := start(ctx, k, "etcd-delete-", backup, task.Task{Kind: task.DeleteNamed, Deletion: &deletion})
+	if err != nil {
+		return err
+	}
+	defer k.DeleteJob(ctx, job)
+	if len(deletion.Clusters) > 0 {
+		pod, _, err := k.PodOf(ctx, job, hasStarted)
+		if err != nil {
+			return err
+		}
+		// The exit code has the result, so an error only ends the progress.
+		if log, err := k.Clientset.CoreV1().Pods(k.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer, Follow: true}).Stream(ctx); err == nil {
+			for lines := bufio.NewScanner(log); lines.Scan(); {
+				if strings.HasPrefix(lines.Text(), task.DeletionProgress) {
+					fmt.Fprintln(progress, lines.Text())
+				}
+			}
+			_ = log.Close()
+		}
+	}
+	_, err = await(ctx, k, job)
+	return err
+}
+
+func hasStarted(s *corev1.ContainerStatus) bool {
+	return s.State.Running != nil || s.State.Terminated != nil
+}
+
+// start creates a Job that runs a task on the store of a backup. The caller deletes it.
+func start(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.EtcdBackup, t task.Task) (*batchv1.Job, error) {
 	agent := jobs.Agent{Store: *backup.Spec.Store, Spec: ptr.Deref(backup.Spec.Agent, v1alpha1.AgentSpec{}), Task: t}
 	job, err := temporaryJob(ctx, k, prefix+strings.ToLower(rand.Text()[:8]), agent)
 	if err != nil {
@@ -69,14 +101,14 @@ func Start(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.E
 	return job, k.CreateJob(ctx, job)
 }
 
-// Await returns the pod of a Job once its agent has succeeded.
-func Await(ctx context.Context, k *cli.Client, job *batchv1.Job) (*corev1.Pod, error) {
+// await returns the pod of a Job once its agent has succeeded.
+func await(ctx context.Context, k *cli.Client, job *batchv1.Job) (*corev1.Pod, error) {
 	pod, agent, err := k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool { return s.State.Terminated != nil })
 	if err != nil {
 		return nil, err
 	}
 	if state := agent.State.Terminated; state.ExitCode != 0 {
-		return nil, errors.New(cmp.Or(task.Decode(state.Message).Problem, state.Reason))
+		return nil, explain(ctx, k, pod, errors.New(cmp.Or(task.Decode(state.Message).Problem, state.Reason)))
 	}
 	return pod, nil
 }

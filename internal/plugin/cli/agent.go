@@ -36,13 +36,18 @@ const tellAfter = 5 * time.Second
 
 // PodOf waits until the container of a Job is as far as is asked for. If that takes long, it tells what is in the way, and once more when it gives up.
 func (k *Client) PodOf(ctx context.Context, job *batchv1.Job, far func(*corev1.ContainerStatus) bool) (*corev1.Pod, *corev1.ContainerStatus, error) {
-	began, told := time.Now(), map[string]bool{}
+	began, told, seen := time.Now(), map[string]bool{}, ""
 	for {
 		var pods corev1.PodList
 		if err := k.List(ctx, &pods, client.InNamespace(job.Namespace), client.MatchingLabels{batchv1.JobNameLabel: job.Name}); err != nil {
 			return nil, nil, OrCause(ctx, err)
 		}
-		doing := ""
+		if seen != "" && len(pods.Items) == 0 {
+			if _, err := k.WhyStopped(ctx, seen); err != nil {
+				return nil, nil, err
+			}
+		}
+		doing, waited := "", time.Since(began) >= tellAfter
 		for i := range pods.Items {
 			pod := &pods.Items[i]
 			for n := range pod.Status.ContainerStatuses { // Others may have added containers to the pod.
@@ -53,12 +58,20 @@ func (k *Client) PodOf(ctx context.Context, job *batchv1.Job, far func(*corev1.C
 			if pod.Status.Phase == corev1.PodFailed {
 				return nil, nil, podFailed(pod)
 			}
-			doing = WaitsFor(pod)
+			if doing, seen = WaitsFor(pod), pod.Name; waited && pod.Status.Phase == corev1.PodPending {
+				// The kubelet retries a mount forever, and reports the cause only in events.
+				if doing = cmp.Or(k.lastEvent(ctx, pod, "FailedMount"), doing); strings.HasSuffix(doing, `" not found`) && strings.HasPrefix(doing, "MountVolume") {
+					return nil, nil, fmt.Errorf("pod %s/%s cannot start: %s; create it in this namespace, or name another one", pod.Namespace, pod.Name, doing)
+				}
+			}
 		}
 		if doing == "" {
-			doing = cmp.Or(k.whyNoPod(ctx, job), "its pod has not been created yet")
+			doing = "its pod has not been created yet"
+			if refusal := k.lastEvent(ctx, job, "FailedCreate"); refusal != "" {
+				doing = refusal + "; --requests and --limits set the pod's resources"
+			}
 		}
-		if !told[doing] && time.Since(began) >= tellAfter {
+		if !told[doing] && waited {
 			told[doing] = true
 			fmt.Fprintf(cmp.Or(k.Notes, io.Discard), "waiting for Job %s/%s: %s\n", job.Namespace, job.Name, doing)
 		}
@@ -68,15 +81,15 @@ func (k *Client) PodOf(ctx context.Context, job *batchv1.Job, far func(*corev1.C
 	}
 }
 
-// whyNoPod is why a Job gets no pod, such as a quota; empty if nobody says so. Kubernetes tells that in events only.
-func (k *Client) whyNoPod(ctx context.Context, job *batchv1.Job) (newest string) {
+// lastEvent returns the message of an object's latest event with a reason, or "".
+func (k *Client) lastEvent(ctx context.Context, object client.Object, reason string) (newest string) {
 	var events corev1.EventList
-	if err := k.List(ctx, &events, client.InNamespace(job.Namespace), client.MatchingFields{"involvedObject.name": job.Name}); err != nil {
+	if err := k.List(ctx, &events, client.InNamespace(object.GetNamespace()), client.MatchingFields{"involvedObject.name": object.GetName()}); err != nil {
 		return "" // Not everybody may read them.
 	}
 	for i := range events.Items {
-		if events.Items[i].Reason == "FailedCreate" {
-			newest = events.Items[i].Message + "; --requests and --limits set the pod's resources"
+		if events.Items[i].Reason == reason {
+			newest = events.Items[i].Message
 		}
 	}
 	return newest

@@ -21,6 +21,16 @@ func (c *Confirmation) Flag(command *cobra.Command) {
 	command.Flags().BoolVarP(&c.yes, "yes", "y", false, "Do not ask for confirmation")
 }
 
+// Require is like [Confirmation.Ask], but without a terminal it needs --yes.
+func (c *Confirmation) Require(preview string) error {
+	if c.yes || !IsTerminal(c.command.InOrStdin()) {
+		if fmt.Fprint(c.command.ErrOrStderr(), preview); !c.yes {
+			return errors.New("nothing was changed; pass --yes to confirm without a terminal")
+		}
+	}
+	return c.Ask(preview)
+}
+
 // Ask prints a preview, and returns an error unless the user agrees.
 func (c *Confirmation) Ask(preview string) error {
 	in := c.command.InOrStdin()

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -33,6 +34,8 @@ func (k *Client) Exec(ctx context.Context, pod, container string, program []stri
 		return err
 	} else if ctx.Err() != nil { // As by Ctrl-C, which is how people end a watch.
 		return context.Cause(ctx)
+	} else if !strings.Contains(strings.ToLower(err.Error()), "forbidden") {
+		return Unknown(fmt.Errorf("the connection to pod %s/%s failed, which also happens if the output is not read for a minute: %w; retry", k.Namespace, pod, err))
 	}
 	return fmt.Errorf("running %s in pod %s/%s (requires the RBAC permission to create pods/exec): %w", program[0], k.Namespace, pod, err)
 }

@@ -43,7 +43,7 @@ func (k *Client) Follow(ctx context.Context, object client.Object, name string, 
 		case err == nil:
 			now = look()
 		case apierrors.IsNotFound(err), apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
-			return fmt.Errorf("reading %s: %w", name, err)
+			return Unknown(fmt.Errorf("reading %s: %w", name, err))
 		case ctx.Err() == nil: // The API server may be away for minutes, as while it is upgraded. The operator goes on then.
 			now = Step{Doing: "cannot read the status, retrying: " + errtext.Line(err)}
 		}
@@ -65,5 +65,5 @@ func (k *Client) Follow(ctx context.Context, object client.Object, name string, 
 
 // WithTimeout applies the value of --timeout.
 func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(ctx, timeout, fmt.Errorf("timed out after %s (--timeout)", timeout))
+	return context.WithTimeoutCause(ctx, timeout, Unknown(fmt.Errorf("timed out after %s (--timeout)", timeout)))
 }

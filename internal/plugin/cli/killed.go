@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,6 +19,12 @@ const ExitKilled = 137
 // WhyKilled explains [ExitKilled] of a process that [Client.Exec] ran in a temporary pod. Unless the pod was stopped,
 // the cause is memory. The pod's status cannot confirm that: it lags, and with cgroup v1 the container survives.
 func (k *Client) WhyKilled(ctx context.Context, name, container string) error {
+	pod, err := k.WhyStopped(ctx, name)
+	return cmp.Or(err, outOfMemory(pod, container))
+}
+
+// WhyStopped returns a temporary pod, and an error if the command or the pod was stopped. That explains any failure of the process in it.
+func (k *Client) WhyStopped(ctx context.Context, name string) (*corev1.Pod, error) {
 	pod := &corev1.Pod{}
 	err := k.Get(ctx, client.ObjectKey{Namespace: k.Namespace, Name: name}, pod)
 	pod.Namespace, pod.Name = k.Namespace, name
@@ -26,15 +33,15 @@ func (k *Client) WhyKilled(ctx context.Context, name, container string) error {
 	})
 	switch {
 	case ctx.Err() != nil:
-		return context.Cause(ctx)
+		return pod, context.Cause(ctx)
 	case disrupted >= 0:
-		return fmt.Errorf("pod %s/%s was evicted: %s", k.Namespace, name, pod.Status.Conditions[disrupted].Message)
+		return pod, Unknown(fmt.Errorf("pod %s/%s was evicted: %s", k.Namespace, name, pod.Status.Conditions[disrupted].Message))
 	case apierrors.IsNotFound(err) || pod.DeletionTimestamp != nil:
-		return fmt.Errorf("pod %s/%s was deleted while the command ran; retry", k.Namespace, name)
+		return pod, Unknown(fmt.Errorf("pod %s/%s was deleted while the command ran; retry", k.Namespace, name))
 	case pod.Status.Reason != "":
-		return podFailed(pod)
+		return pod, podFailed(pod)
 	}
-	return outOfMemory(pod, container)
+	return pod, nil
 }
 
 func podFailed(pod *corev1.Pod) error {

@@ -25,10 +25,14 @@ func NewRoot(access *Access, groups ...Group) *cobra.Command {
 		RunE:          func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
 	root.SetFlagErrorFunc(wrongFlag)
+	tracked := &Access{Version: access.Version, Connect: func() (*Client, error) {
+		root.Annotations[connectedAnnotation] = "true"
+		return access.Connect()
+	}}
 	for _, group := range groups {
 		root.AddGroup(&cobra.Group{ID: group.Title, Title: group.Title + ":"})
 		for _, newCommand := range group.Commands {
-			command := newCommand(access)
+			command := newCommand(tracked)
 			command.GroupID = group.Title
 			root.AddCommand(command)
 		}

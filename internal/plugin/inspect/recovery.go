@@ -32,6 +32,8 @@ type recovery struct {
 	// Took is how long the last drill took to restore a backup, and MeasuredAt when that was.
 	Took       *metav1.Duration `json:"took,omitempty"`
 	MeasuredAt *metav1.Time     `json:"measuredAt,omitempty"`
+	// DrilledBackup reports that a drill of a chosen backup has run, which does not measure that.
+	DrilledBackup bool `json:"-"`
 }
 
 // recoveryOf reads it from what the operator has written. Only a backup that was restored counts, on trial or in earnest, and what the archiver has reported as stored.
@@ -62,7 +64,7 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 		known.HibernatedAt = &available.LastTransitionTime
 	}
 	if said := cluster.Status.Backup; said != nil {
-		known.Took, known.MeasuredAt = said.DrillTook, said.DrillSucceededAt
+		known.Took, known.MeasuredAt, known.DrilledBackup = said.DrillTook, said.DrillSucceededAt, said.ChosenDrill != nil
 	}
 	return known
 }
@@ -122,7 +124,9 @@ func (r *recovery) loss(now time.Time) string {
 
 // outage says how long a restore takes.
 func (r *recovery) outage(now time.Time) string {
-	if r.Took == nil || r.MeasuredAt == nil {
+	if unknown := r.Took == nil || r.MeasuredAt == nil; unknown && r.DrilledBackup {
+		return "unknown: only a drill without --backup measures it"
+	} else if unknown {
 		return "unknown: no drill has run"
 	}
 	return fmt.Sprintf("%s (measured by a drill %s ago)", duration.HumanDuration(r.Took.Duration), duration.HumanDuration(now.Sub(r.MeasuredAt.Time)))

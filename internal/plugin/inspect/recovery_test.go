@@ -39,3 +39,11 @@ func TestRPOSeconds_IsNeverZero(t *testing.T) {
 		}
 	}
 }
+
+func TestRecovery_DoesNotDenyADrillOfAChosenBackup(t *testing.T) {
+	cluster := &v1alpha1.EtcdCluster{Status: v1alpha1.EtcdClusterStatus{Backup: &v1alpha1.BackupStatus{ChosenDrill: &v1alpha1.DrillStatus{}}}}
+	known := recoveryOf(cluster, nil, time.Now())
+	if got := known.outage(time.Now()); got != "unknown: only a drill without --backup measures it" {
+		t.Error(got)
+	}
+}

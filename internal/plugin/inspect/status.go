@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -36,6 +37,9 @@ type summary struct {
 	DBSize    *resource.Quantity      `json:"dbSize,omitempty"`
 	// Quota is the size of the database at which etcd refuses writes.
 	Quota resource.Quantity `json:"quota"`
+	// DBSizeBytes and QuotaBytes are the same as numbers.
+	DBSizeBytes int64 `json:"dbSizeBytes"`
+	QuotaBytes  int64 `json:"quotaBytes"`
 	// NextStep is what the operator does next and why, or why it does nothing.
 	NextStep     string             `json:"nextStep,omitempty"`
 	NewestBackup *backupSummary     `json:"newestBackup,omitempty"`
@@ -254,7 +258,8 @@ func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summar
 		Endpoint: endpoint, OldestBackup: oldestBackup(cluster, made), Archive: catalog.ArchiveProgress(cluster), NextBackup: next,
 		Namespace: cluster.Namespace, Name: cluster.Name, Phase: said.Phase, Ready: said.Ready, Version: said.Version, Leader: said.Leader,
 		Members: append([]v1alpha1.MemberStatus{}, said.Members...), DBSize: said.DBSize,
-		Quota:    *resource.NewQuantity(catalog.Live(cluster).Settings().CurrentQuota(), resource.BinarySI),
+		Quota:       *resource.NewQuantity(catalog.Live(cluster).Settings().CurrentQuota(), resource.BinarySI),
+		DBSizeBytes: cmp.Or(said.DBSize, &resource.Quantity{}).Value(), QuotaBytes: catalog.Live(cluster).Settings().CurrentQuota(),
 		NextStep: nextStep(cluster), NewestBackup: newestBackup(cluster, made), Recovery: recoveryOf(cluster, made, time.Now()),
 		Conditions: append([]metav1.Condition{}, said.Conditions...), UpToDate: said.ObservedGeneration == cluster.Generation,
 		RestartWarning: catalog.Live(cluster).Settings().RestartWarning(),

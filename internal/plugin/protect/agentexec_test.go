@@ -3,9 +3,12 @@ package protect
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/gorilla/websocket"
 	batchv1 "k8s.io/api/batch/v1"
@@ -16,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
 )
 
@@ -82,4 +86,37 @@ func TestKilledAgent_IsReportedWithItsCause(t *testing.T) {
 			t.Errorf("%s: got %v, want %q", c.command, err, c.want)
 		}
 	}
+}
+
+func TestAgentPod_NamesWhyItDidNotAnswer(t *testing.T) {
+	command := "backups download a/b/c/d --file - --image agent --store " + plugintest.SavedAs(t, "volume: {claimName: backups}", false)
+	deleted := plugintest.ClientWith(t)
+	plugintest.ServeAgents(t, deleted, func(_ task.Task, _ io.Reader, out io.Writer) {
+		if err := errors.Join(json.NewEncoder(out).Encode(task.DownloadReply{Snapshot: &task.Download{Size: 1 << 20}}),
+			deleted.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace("default"))); err != nil {
+			t.Error(err)
+		}
+	})
+	if _, err := run(t, deleted, command); !errors.As(err, new(cli.UnknownError)) || !strings.Contains(err.Error(), "was deleted while the command ran") {
+		t.Errorf("a deleted pod: %v", err)
+	}
+
+	synctest.Test(t, func(t *testing.T) {
+		const cause = `MountVolume.SetUp failed for volume "store" : secret "s3" not found`
+		waiting := plugintest.ClientWith(t)
+		waiting.Client = interceptor.NewClient(waiting.Client.(client.WithWatch), interceptor.Funcs{
+			List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
+				switch list := list.(type) {
+				case *corev1.PodList:
+					list.Items = []corev1.Pod{{Status: corev1.PodStatus{Phase: corev1.PodPending}}}
+				case *corev1.EventList:
+					list.Items = []corev1.Event{{Reason: "FailedMount", Message: cause}}
+				}
+				return nil
+			},
+		})
+		if _, err := run(t, waiting, command); err == nil || !strings.Contains(err.Error(), "cannot start: "+cause) {
+			t.Errorf("a missing Secret: %v", err)
+		}
+	})
 }

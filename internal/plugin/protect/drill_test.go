@@ -97,11 +97,11 @@ func TestDrill_RefusesTheBackupOfAnotherCluster(t *testing.T) {
 
 func TestDrill_PrintsTheResultOfAChosenBackup(t *testing.T) {
 	for want, c := range map[string]struct {
-		outcome           v1alpha1.DrillOutcome
-		replaced, ignored bool
+		outcome  v1alpha1.DrillOutcome
+		replaced bool
 	}{
-		"outcome: Succeeded": {outcome: "Succeeded"}, "outcome: Failed": {outcome: "Failed"},
-		"has replaced this one": {replaced: true}, "Upgrade the operator": {ignored: true},
+		"cluster: demo\nnamespace: default\noutcome: Succeeded": {outcome: "Succeeded"}, "outcome: Failed": {outcome: "Failed"},
+		"has replaced this one": {replaced: true},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			k := drillable(t, "demo", func(*v1alpha1.EtcdClusterSpec) {})
@@ -113,7 +113,7 @@ func TestDrill_PrintsTheResultOfAChosenBackup(t *testing.T) {
 				}
 				request := cluster.Annotations[v1alpha1.AnnotationDrill]
 				status := &v1alpha1.BackupStatus{DrillRequest: request, ChosenDrill: &v1alpha1.DrillStatus{Request: request, Outcome: c.outcome}}
-				if c.replaced || c.ignored {
+				if c.replaced {
 					status.Drill, status.ChosenDrill = &v1alpha1.DrillStatus{Request: request, Outcome: "Succeeded"}, nil
 				}
 				cluster.Status.Backup = status

@@ -527,3 +527,11 @@ func TestEveryFieldIsUsed(t *testing.T) {
 		}
 	}
 }
+
+func TestS3Names_AcceptWhatServersAccept(t *testing.T) {
+	for _, fields := range []string{"bucket: backups, region: GRA", "bucket: backups, region: ':default-placement'", "bucket: Etcd-Backups", "bucket: 'tenant:old_name'"} {
+		if err := tryCreate(t, object(t, newName(), "backup: {store: {s3: {"+fields+"}}}")); err != nil {
+			t.Errorf("%s: %v", fields, err)
+		}
+	}
+}

@@ -57,9 +57,10 @@ func (t Target) Host() string { return t.Name + "-client." + t.Namespace + ".svc
 // example returns the first code block in a language below a heading of the manual, adapted to the target.
 func (t Target) example(heading, language, dir string) string {
 	t.T.Helper()
-	block := regexp.MustCompile("(?s)# " + regexp.QuoteMeta(heading) + "\n.*?```" + language + "\n(.*?)```").FindStringSubmatch(t.read("docs/connecting.md"))
+	pages := t.read("docs/patroni.md") + t.read("docs/connecting.md")
+	block := regexp.MustCompile("(?s)# " + regexp.QuoteMeta(heading) + "\n.*?```" + language + "\n(.*?)```").FindStringSubmatch(pages)
 	if block == nil {
-		t.T.Fatalf("docs/connecting.md has no example for %s", heading)
+		t.T.Fatalf("the manual has no example for %s", heading)
 	}
 	return strings.NewReplacer("demo-client.default.svc.cluster.local", t.Host(), "demo-client.default.svc", t.Host(), "/etc/etcd-tls", dir).Replace(block[1])
 }

@@ -727,9 +727,8 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: 'a bucket is given by its name alone, without s3://
-                            and a path: lower-case letters, digits, - and ., e.g.
-                            etcd-backups'
-                          rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
+                            and a path: letters, digits, -, _ and ., e.g. etcd-backups'
+                          rule: self.matches('^[A-Za-z0-9]([A-Za-z0-9_:-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?)*$')
                       caSecret:
                         description: CASecret contains the CA of the endpoint's certificate
                           in ca.crt.
@@ -795,9 +794,9 @@ spec:
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
-                        - message: a region has lower-case letters, digits and -,
-                            e.g. eu-central-1
-                          rule: self.matches('^[a-z0-9][a-z0-9-]*$')
+                        - message: a region has letters, digits, -, _, . and :, e.g.
+                            eu-central-1
+                          rule: self.matches('^[A-Za-z0-9_.:-]+$')
                       serverSideEncryption:
                         description: 'ServerSideEncryption requests encryption by
                           the server: AES256 or aws:kms. An empty string ends that
@@ -1470,9 +1469,8 @@ spec:
                         type: string
                         x-kubernetes-validations:
                         - message: 'a bucket is given by its name alone, without s3://
-                            and a path: lower-case letters, digits, - and ., e.g.
-                            etcd-backups'
-                          rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
+                            and a path: letters, digits, -, _ and ., e.g. etcd-backups'
+                          rule: self.matches('^[A-Za-z0-9]([A-Za-z0-9_:-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?)*$')
                       caSecret:
                         description: CASecret contains the CA of the endpoint's certificate
                           in ca.crt.
@@ -1538,9 +1536,9 @@ spec:
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
-                        - message: a region has lower-case letters, digits and -,
-                            e.g. eu-central-1
-                          rule: self.matches('^[a-z0-9][a-z0-9-]*$')
+                        - message: a region has letters, digits, -, _, . and :, e.g.
+                            eu-central-1
+                          rule: self.matches('^[A-Za-z0-9_.:-]+$')
                       serverSideEncryption:
                         description: 'ServerSideEncryption requests encryption by
                           the server: AES256 or aws:kms. An empty string ends that

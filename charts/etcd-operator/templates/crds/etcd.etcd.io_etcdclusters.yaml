@@ -639,9 +639,9 @@ spec:
                                 type: string
                                 x-kubernetes-validations:
                                 - message: 'a bucket is given by its name alone, without
-                                    s3:// and a path: lower-case letters, digits,
-                                    - and ., e.g. etcd-backups'
-                                  rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
+                                    s3:// and a path: letters, digits, -, _ and .,
+                                    e.g. etcd-backups'
+                                  rule: self.matches('^[A-Za-z0-9]([A-Za-z0-9_:-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?)*$')
                               caSecret:
                                 properties:
                                   name:
@@ -695,9 +695,9 @@ spec:
                                 maxLength: 64
                                 type: string
                                 x-kubernetes-validations:
-                                - message: a region has lower-case letters, digits
-                                    and -, e.g. eu-central-1
-                                  rule: self.matches('^[a-z0-9][a-z0-9-]*$')
+                                - message: a region has letters, digits, -, _, . and
+                                    :, e.g. eu-central-1
+                                  rule: self.matches('^[A-Za-z0-9_.:-]+$')
                               serverSideEncryption:
                                 enum:
                                 - AES256
@@ -915,9 +915,9 @@ spec:
                             type: string
                             x-kubernetes-validations:
                             - message: 'a bucket is given by its name alone, without
-                                s3:// and a path: lower-case letters, digits, - and
-                                ., e.g. etcd-backups'
-                              rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
+                                s3:// and a path: letters, digits, -, _ and ., e.g.
+                                etcd-backups'
+                              rule: self.matches('^[A-Za-z0-9]([A-Za-z0-9_:-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?)*$')
                           caSecret:
                             description: CASecret contains the CA of the endpoint's
                               certificate in ca.crt.
@@ -985,9 +985,9 @@ spec:
                             maxLength: 64
                             type: string
                             x-kubernetes-validations:
-                            - message: a region has lower-case letters, digits and
-                                -, e.g. eu-central-1
-                              rule: self.matches('^[a-z0-9][a-z0-9-]*$')
+                            - message: a region has letters, digits, -, _, . and :,
+                                e.g. eu-central-1
+                              rule: self.matches('^[A-Za-z0-9_.:-]+$')
                           serverSideEncryption:
                             description: 'ServerSideEncryption requests encryption
                               by the server: AES256 or aws:kms. An empty string ends

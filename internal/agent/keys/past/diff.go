@@ -74,6 +74,9 @@ func (s Sources) Compare(ctx context.Context, scope Scope, query task.Query, sen
 	if err != nil {
 		return false, err
 	}
+	if c.from.isLive() && c.to.isLive() {
+		s.Store = nil // The cluster has all changes in between.
+	}
 	gaps, err := s.gapsBetween(ctx, c.from.revision, c.to.revision)
 	if err != nil {
 		return false, err

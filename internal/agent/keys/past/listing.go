@@ -2,8 +2,6 @@ package past
 
 import (
 	"context"
-	"slices"
-	"sort"
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
@@ -36,9 +34,7 @@ func (l *listedStore) List(ctx context.Context, prefix string) (objects []object
 		}
 		l.listed = true
 	}
-	objects = l.objects[sort.Search(len(l.objects), func(i int) bool { return l.objects[i].Name >= prefix }):]
-	end := sort.Search(len(objects), func(i int) bool { return !strings.HasPrefix(objects[i].Name, prefix) })
-	return slices.Clone(objects[:end]), nil
+	return objectstore.WithPrefix(l.objects, prefix), nil
 }
 
 // forgetListing makes the next listing see new objects.

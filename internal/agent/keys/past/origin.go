@@ -35,6 +35,18 @@ func (o *origin) String() string {
 	return fmt.Sprintf("revision %d from %s%s", o.revision, source, o.remark)
 }
 
+// etcdID returns the ID of the etcd cluster whose data an origin has.
+func (s Sources) etcdID(ctx context.Context, o *origin) (id string, err error) {
+	switch {
+	case o.recovery != nil:
+		return o.recovery.Base.Cluster.EtcdID, nil
+	case o.backup != nil:
+		return o.backup.Cluster.EtcdID, nil
+	}
+	id, _, err = Position(ctx, s.Live)
+	return id, err
+}
+
 // leadsTo reports whether the stored rows of an origin are the first rows of another one.
 func (o *origin) leadsTo(later *origin) bool {
 	if o.recovery != nil && later.recovery != nil {

@@ -9,11 +9,14 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubeobject"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -24,7 +27,10 @@ const maxNamedKeys = 10_000
 // version is a change with what identifies its field manager.
 type version struct {
 	task.Change
-	number   int64
+	number int64
+	etcdID string
+	// arrival orders the changes of a key within one transaction.
+	arrival  int64
 	managers []metav1.ManagedFieldsEntry
 }
 
@@ -56,17 +62,27 @@ func (s Sources) SendHistory(ctx context.Context, query task.Query, send Send) e
 	byKey, before, byRevision := s.newTable(), s.newTable(), s.newTable()
 	defer func() { byKey.close(); before.close(); byRevision.close() }()
 	byKey.keepFirst = true
+	arrival := int64(0)
 	h := &HistoryReader{Sources: s, Query: query, Visit: func(etcdID string, row snapshot.Row, when task.Change) {
-		// The escaped key sorts as the key does, whatever follows it.
-		name := strings.ReplaceAll(string(row.KV.Key), "\x00", "\x00\xff") + "\x00\x00" + sortable(row.Revision) + etcdID
-		byKey.put(name, packVersion(row, when, query.Values))
+		// The escaped key sorts as the key does, whatever follows it. A transaction can both delete a key and write it.
+		name := strings.ReplaceAll(string(row.KV.Key), "\x00", "\x00\xff") + "\x00\x00" + sortable(row.Revision) + etcdID + strconv.FormatBool(row.Deleted)[:1]
+		arrival++
+		byKey.put(name, packVersion(row, when, query.Values, arrival))
 	}}
+	if s.Store != nil && s.Live != nil {
+		if _, err := archive.Spans(ctx, s.Store, s.Cluster); err != nil {
+			s.Store, h.Store = nil, nil
+			h.Notes = append(h.Notes, "Read only the live cluster, because the store is unavailable: "+errtext.Line(err))
+		}
+	}
+	var earlier version
 	err := h.Read(ctx)
 	if err == nil && query.Values {
-		err = retryCompacted(func() error {
+		err = retryCompacted(func() (err error) {
 			before.close()
 			before = s.newTable()
-			return s.readOverwritten(ctx, query.Selector, byKey, before)
+			earlier, err = s.readOverwritten(ctx, query.Selector, byKey, before)
+			return err
 		})
 	}
 	if errors.Is(err, errNoEarlierState) {
@@ -75,7 +91,7 @@ func (s Sources) SendHistory(ctx context.Context, query task.Query, send Send) e
 	} else if err != nil {
 		return err
 	}
-	managed, err := sortByRevision(ctx, byKey, newKeyCursor(before), byRevision)
+	managed, err := h.sortByRevision(ctx, byKey, newKeyCursor(before), earlier, byRevision)
 	if err != nil {
 		return err
 	}
@@ -93,7 +109,7 @@ func sortable(revision int64) string {
 	return string(binary.BigEndian.AppendUint64(nil, uint64(revision))) //nolint:gosec // Revisions are positive.
 }
 
-func packVersion(row snapshot.Row, when task.Change, withValue bool) []byte {
+func packVersion(row snapshot.Row, when task.Change, withValue bool, arrival int64) []byte {
 	c := changeOf(row)
 	c.Kind, c.Time, c.After, c.Before = task.Update, when.Time, when.After, when.Before
 	if row.Deleted {
@@ -105,6 +121,7 @@ func packVersion(row snapshot.Row, when task.Change, withValue bool) []byte {
 		c.Value = nil
 	}
 	packed := binary.AppendVarint(c.Pack(make([]byte, 0, len(c.Key)+len(c.Value)+2*packedOverhead)), row.KV.Version)
+	packed = binary.AppendVarint(packed, arrival)
 	if managers := managersOf(row.KV.Value); len(managers) > 0 {
 		encoded, _ := json.Marshal(managers) //nolint:errchkjson // They have only strings and times.
 		packed = append(packed, encoded...)
@@ -115,23 +132,40 @@ func packVersion(row snapshot.Row, when task.Change, withValue bool) []byte {
 // eachVersion visits the versions of each key in order, with their names in the table. first is set for the first one of a key.
 func eachVersion(ctx context.Context, byKey *table, visit func(name string, v version, first bool)) error {
 	var key []byte
+	// held are the versions of one key in one revision, and prefix is their name without the kind of change.
+	var held []version
+	prefix := ""
+	flush := func() {
+		slices.SortFunc(held, func(a, b version) int { return cmp.Compare(a.arrival, b.arrival) })
+		for i, v := range held {
+			visit(prefix+strconv.Itoa(i), v, !bytes.Equal(key, v.Key))
+			key = v.Key
+		}
+		held = held[:0]
+	}
+	defer flush()
 	return byKey.each(ctx, func(name string, packed []byte) error {
+		if name = name[:len(name)-1]; name != prefix {
+			flush()
+		}
 		change, rest, err := task.Unpack(packed)
 		number, size := binary.Varint(rest)
-		v := version{Change: change, number: number}
-		if err == nil && size < len(rest) {
-			err = json.Unmarshal(rest[size:], &v.managers)
+		arrival, more := binary.Varint(rest[size:])
+		_, afterKey, _ := strings.Cut(name, "\x00\x00")
+		v := version{Change: change, number: number, arrival: arrival, etcdID: afterKey[len(sortable(0)):]}
+		if rest = rest[size+more:]; err == nil && len(rest) > 0 {
+			err = json.Unmarshal(rest, &v.managers)
 		}
-		visit(name, v, !bytes.Equal(key, v.Key))
-		key = v.Key
+		prefix, held = name, append(held, v)
 		return err
 	})
 }
 
 var errNoEarlierState = errors.New("no source has the state before the first change")
 
-// readOverwritten reads the state before the first change that has overwritten or deleted a key.
-func (s Sources) readOverwritten(ctx context.Context, selector task.Selector, byKey, before *table) error {
+// readOverwritten reads the state before the first change that has overwritten or deleted a key. It returns the revision and the etcd
+// cluster ID of that state.
+func (s Sources) readOverwritten(ctx context.Context, selector task.Selector, byKey, before *table) (state version, _ error) {
 	var keys []string
 	earliest := int64(math.MaxInt64)
 	err := eachVersion(ctx, byKey, func(_ string, v version, first bool) {
@@ -142,39 +176,51 @@ func (s Sources) readOverwritten(ctx context.Context, selector task.Selector, by
 		}
 	})
 	if err != nil || len(keys) == 0 {
-		return err
+		return state, err
 	}
 	scope := Scope{Selector: selector}
 	if len(keys) <= maxNamedKeys {
 		scope = ScopeOfKeys(keys)
 	}
 	at, err := s.locate(ctx, task.Point{Revision: earliest - 1})
+	if state.Revision = earliest - 1; err == nil {
+		state.etcdID, err = s.etcdID(ctx, at)
+	}
 	if err == nil {
 		err = s.read(ctx, scope, before.target(at))
 	}
 	if errors.Is(err, ErrUnavailable) {
-		return errNoEarlierState
+		return state, errNoEarlierState
 	}
-	return err
+	return state, err
+}
+
+// connects reports whether all changes between two versions are known. Otherwise the first may not have the value that the second replaced.
+func (h *HistoryReader) connects(earlier, later version) bool {
+	return earlier.etcdID == later.etcdID && !slices.ContainsFunc(h.Unknown, func(hole Hole) bool {
+		return hole.First <= later.Revision && earlier.Revision < hole.Last
+	})
 }
 
 // sortByRevision fills a table with the changes, their field managers and their previous values. It reports whether any has a manager.
-func sortByRevision(ctx context.Context, byKey *table, before *keyCursor, byRevision *table) (managed bool, err error) {
-	var previous version
-	var value []byte
+func (h *HistoryReader) sortByRevision(ctx context.Context, byKey *table, before *keyCursor, state version, byRevision *table) (managed bool, err error) {
+	// previous is the version that field managers are compared with, and last the preceding one.
+	var previous, last version
 	err = eachVersion(ctx, byKey, func(name string, v version, first bool) {
 		detail := noDetail
 		if first {
-			previous, value = version{}, nil
-			if v.Previous = before.overwrittenBy(v); v.Previous != nil {
-				detail = overwritten
+			previous, last = version{}, version{}
+			if value := before.overwrittenBy(v); value != nil && h.connects(state, v) {
+				detail, v.Previous = overwritten, value
 			}
+		} else if last.Revision < v.Revision && !h.connects(last, v) || last.etcdID != v.etcdID {
+			last = version{}
 		}
 		if _, encrypted := kubeobject.Encryption(v.Value); detail == noDetail && (encrypted || kubeobject.Parse(v.Value) != nil) {
-			detail, v.Previous = preceding, value
+			detail, v.Previous = preceding, last.Value
 		}
 		v.Manager = v.manager(previous)
-		if managed, value = managed || v.Manager != "", v.Value; len(v.managers) > 0 || previous.number > 0 {
+		if managed, last = managed || v.Manager != "", v; len(v.managers) > 0 || previous.number > 0 {
 			previous = v
 		}
 		packed := slices.Grow([]byte{detail}, len(v.Key)+len(v.Value)+len(v.Previous)+2*packedOverhead)

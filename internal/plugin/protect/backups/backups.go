@@ -3,11 +3,7 @@ package backups
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"io"
 	"slices"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/agentpod"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -40,7 +36,7 @@ func listCommand(access *cli.Access) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "list (--cluster NAME | --store FILE)",
 		Short: "List the backups and archives in a store",
-		Long: "List the backups of all clusters in a store, newest first, and the ranges that continuous archives cover. A temporary pod in the namespace reads the store " +
+		Long: "List the backups of all clusters in a store, newest first, the ranges that continuous archives cover, and the space that each cluster uses. A temporary pod in the namespace reads the store " +
 			"with the store's Secrets. If its policy forbids listing everything, only this namespace is listed. Nothing in the store is changed.",
 		Example: "  kubectl etcd backups list --cluster demo\n  kubectl etcd backups list --store store.yaml --prefix default/demo/",
 		Args:    cobra.NoArgs,
@@ -52,26 +48,24 @@ func listCommand(access *cli.Access) *cobra.Command {
 				return err
 			}
 			began := time.Now()
-			found, store, err := list(ctx, k, &from, task.Task{Name: prefix, ListSpecs: format == ""})
+			settings, err := from.Backup(ctx, k, "list")
 			if err != nil {
 				return err
 			}
+			found, err := agentpod.List(ctx, k, settings, task.Task{Name: prefix, ListSpecs: true})
+			if err != nil {
+				return err
+			}
+			markClusters(ctx, k, found)
+			if err := markBackups(ctx, k, settings.Spec.Store, found); err != nil {
+				return err
+			}
+			out := command.OutOrStdout()
 			if format != "" {
-				return format.Print(command.OutOrStdout(), found)
+				found = slices.DeleteFunc(found, func(f task.Found) bool { return f.Backup == nil && f.Archive == nil && f.Cluster == nil })
+				return format.Print(out, withTotal(found))
 			}
-			known, err := knownAs(ctx, k, store)
-			if err != nil {
-				return err
-			}
-			if err := printFound(command.OutOrStdout(), found, known); err != nil {
-				return err
-			}
-			if err := printUnmatched(ctx, k, command.OutOrStdout(), listing{found, store, from.Cluster, prefix, began}); err != nil {
-				return err
-			}
-			var clusters v1alpha1.EtcdClusterList
-			_ = k.List(ctx, &clusters, client.InNamespace(k.Namespace)) // The user may not be allowed to list them.
-			return printObsolete(command.OutOrStdout(), found, clusters.Items)
+			return cmp.Or(printFound(out, withTotal(found)), printUnmatched(ctx, k, out, listing{found, settings.Spec.Store, from.Cluster, prefix, began}), printObsolete(out, found))
 		},
 	}
 	from.AddFlags(command)
@@ -80,81 +74,63 @@ func listCommand(access *cli.Access) *cobra.Command {
 	return command
 }
 
-// list has an agent list a store, and is what that is.
-func list(ctx context.Context, k *cli.Client, from *source.StoreFlags, wanted task.Task) ([]task.Found, *v1alpha1.BackupStore, error) {
-	backup, err := from.Backup(ctx, k, "list")
-	if err != nil {
-		return nil, nil, err
+// The states of a cluster in a listing.
+const stateRunning, stateContinued, stateDismissed, stateDeleted, stateUnknown = "running", "continued", "dismissed", "deleted", "unknown"
+
+// markClusters sets the state of each cluster. One in a namespace that the user cannot read may still exist.
+func markClusters(ctx context.Context, k *cli.Client, found []task.Found) {
+	all := lineage.Clusters(found)
+	for _, f := range found {
+		if f.Cluster == nil {
+			continue
+		}
+		live, c := &v1alpha1.EtcdCluster{}, lineage.Find(all, f.Cluster.Cluster)
+		switch err := k.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: c.Name}, live); {
+		case err == nil && string(live.UID) == c.UID:
+			f.Cluster.State = stateRunning
+		case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Name == c.Name && other.Continues(c) }):
+			f.Cluster.State = stateContinued
+		case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Dismisses(c) }):
+			f.Cluster.State = stateDismissed
+		case client.IgnoreNotFound(err) == nil:
+			f.Cluster.State = stateDeleted
+		default:
+			f.Cluster.State = stateUnknown
+		}
 	}
-	found, err := agentpod.List(ctx, k, backup, wanted)
-	return found, backup.Spec.Store, err
 }
 
-// knownAs are the EtcdBackups of the namespace that stand for what is in a store, in words, by their paths.
-func knownAs(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore) (map[string]string, error) {
+// markBackups adds the EtcdBackups of the namespace to the backups that they refer to, and drops the stored specs.
+func markBackups(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore, found []task.Found) error {
 	var all v1alpha1.EtcdBackupList
 	if err := k.List(ctx, &all, client.InNamespace(k.Namespace)); err != nil {
-		return nil, err
-	}
-	known := map[string]string{}
-	for i := range all.Items {
-		if backup := &all.Items[i]; jobs.SameStore(backup.Status.Store, store) {
-			known[backup.Status.Path] = strings.TrimPrefix(known[backup.Status.Path]+", "+describeKnown(backup), ", ")
-		}
-	}
-	return known, nil
-}
-
-// printFound prints two tables, of which an empty one is left out.
-func printFound(to io.Writer, all []task.Found, known map[string]string) error {
-	out := tabwriter.NewWriter(to, 0, 0, 3, ' ', 0)
-	var rows, archives, problems []string
-	ended := func(found task.Found) time.Time {
-		if found.Backup == nil {
-			return time.Time{}
-		}
-		return found.Backup.Stored.Ended
-	}
-	for _, found := range slices.SortedStableFunc(slices.Values(all), func(a, b task.Found) int { return ended(b).Compare(ended(a)) }) {
-		switch b, a := found.Backup, found.Archive; {
-		case b != nil && b.Problem != "":
-			problems = append(problems, fmt.Sprintf("%s cannot be used: %s", b.Path, b.Problem))
-		case b != nil:
-			rows = append(rows, fmt.Sprintf("%s\t%s\t%d\t%d\t%s\t%s\t%s", b.Path, human.Time(b.Stored.Ended), b.Stored.Revision, b.Stored.Keys,
-				human.Size(b.Stored.StoredSize), cli.YesOrNo(len(b.Stored.Recipients) > 0), cmp.Or(known[b.Path], "-")))
-		case a != nil:
-			archives = append(archives, fmt.Sprintf("%s/%s/%s\t%d\t%d\t%s\t%s\t%d", a.Cluster.Namespace, a.Cluster.Name, a.Cluster.UID, a.First, a.Last,
-				human.Time(a.From), human.Time(a.Until), a.Missing))
-		}
-	}
-	table := func(title string, lines []string) {
-		if len(lines) > 0 {
-			fmt.Fprintln(out, title+"\n"+strings.Join(lines, "\n"))
-		}
-	}
-	table("BACKUP\tCOMPLETED\tREVISION\tKEYS\tSTORED\tENCRYPTED\tKNOWN AS", rows)
-	if len(rows) > 0 && len(archives) > 0 {
-		fmt.Fprintln(out)
-	}
-	table("ARCHIVE\tFROM REVISION\tTO\tFROM\tUNTIL\tTHEN MISSING", archives)
-	if len(rows)+len(archives)+len(problems) == 0 {
-		fmt.Fprintln(out, "No backups found.")
-	}
-	if err := out.Flush(); err != nil {
 		return err
 	}
-	for _, problem := range problems {
-		if _, err := fmt.Fprintln(to, problem); err != nil {
-			return err
+	listed := map[string]*task.FoundBackup{}
+	for _, f := range found {
+		if f.Backup != nil {
+			listed[f.Backup.Path], f.Backup.Spec = f.Backup, nil
+		}
+	}
+	for i := range all.Items {
+		if object, b := &all.Items[i], listed[all.Items[i].Status.Path]; b != nil && jobs.SameStore(object.Status.Store, store) {
+			b.EtcdBackups = append(b.EtcdBackups, object.Name)
+			b.Verified = b.Verified || meta.IsStatusConditionTrue(object.Status.Conditions, v1alpha1.ConditionVerified)
 		}
 	}
 	return nil
 }
 
-// describeKnown is what stands for a backup, and whether it was proven good.
-func describeKnown(known *v1alpha1.EtcdBackup) string {
-	if meta.IsStatusConditionTrue(known.Status.Conditions, v1alpha1.ConditionVerified) {
-		return known.Name + " (verified)"
+// withTotal appends the totals of all clusters, if there are any.
+func withTotal(found []task.Found) []task.Found {
+	var total task.Totals
+	for _, f := range found {
+		if c := f.Cluster; c != nil {
+			total = task.Totals{Objects: total.Objects + c.Objects, Size: total.Size + c.Size, ArchiveSize: total.ArchiveSize + c.ArchiveSize}
+		}
 	}
-	return known.Name
+	if total.Objects == 0 {
+		return found
+	}
+	return append(found, task.Found{Total: &total})
 }

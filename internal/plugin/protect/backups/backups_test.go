@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -27,15 +28,19 @@ var at = time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)
 
 func TestPrintFound(t *testing.T) {
 	all := []task.Found{
-		{Backup: &task.FoundBackup{Path: "default/demo/uid/nightly", Stored: task.Stored{Ended: at, Revision: 42, Keys: 7, StoredSize: 3 << 20, Recipients: []string{"age1"}}}},
+		{Backup: &task.FoundBackup{Path: "default/demo/uid/nightly", Stored: task.Stored{Ended: at, Revision: 42, Keys: 7, StoredSize: 3 << 20, Recipients: []string{"age1"}},
+			EtcdBackups: []string{"good"}, Verified: true}},
 		{Backup: &task.FoundBackup{Path: "default/demo/uid/weekly", Stored: task.Stored{Ended: at.Add(time.Hour), Revision: 43, Keys: 8, StoredSize: 1500}}},
 		{Backup: &task.FoundBackup{Path: "default/demo/uid/odd", Problem: "it has format 9"}},
 		{Archive: &task.FoundArchive{
-			Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "uid"}, First: 40, Last: 99, From: at, Until: at.Add(time.Minute), Missing: 3,
+			Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "uid"}, First: 40, Last: 99, From: at, Until: at.Add(time.Minute), Missing: 3, Size: 2048,
+			Lags: []task.Gap{{From: at, Until: at.Add(time.Second), Cause: "the archiver lagged"}},
 		}},
+		{Cluster: &task.FoundCluster{Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "uid"}, Totals: task.Totals{Objects: 9, Size: 4 << 20, ArchiveSize: 2048}, Modified: at, State: "running"}},
+		{Cluster: &task.FoundCluster{Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "old"}, Totals: task.Totals{Objects: 2, Size: 1 << 20}, Modified: at, State: "deleted"}},
 	}
 	var out bytes.Buffer
-	if err := printFound(&out, all, map[string]string{"default/demo/uid/nightly": "good (verified)"}); err != nil {
+	if err := printFound(&out, withTotal(all)); err != nil {
 		t.Fatal(err)
 	}
 	want := `
@@ -43,15 +48,21 @@ BACKUP                     COMPLETED              REVISION   KEYS   STORED    EN
 default/demo/uid/weekly    2026-03-01T04:15:00Z   43         8      1.5 KiB   no          -
 default/demo/uid/nightly   2026-03-01T03:15:00Z   42         7      3 MiB     yes         good (verified)
 
-ARCHIVE            FROM REVISION   TO   FROM                   UNTIL                  THEN MISSING
-default/demo/uid   40              99   2026-03-01T03:15:00Z   2026-03-01T03:16:00Z   3
+ARCHIVE            FROM REVISION   TO   FROM                   UNTIL                  THEN MISSING   STORED
+default/demo/uid   40              99   2026-03-01T03:15:00Z   2026-03-01T03:16:00Z   3              2 KiB
+
+CLUSTER            STATE     LAST WRITTEN           OBJECTS   ARCHIVE   STORED
+default/demo/uid   running   2026-03-01T03:15:00Z   9         2 KiB     4 MiB
+default/demo/old   deleted   2026-03-01T03:15:00Z   2         0 B       1 MiB
+Total                                               11        2 KiB     5 MiB
 default/demo/uid/odd cannot be used: it has format 9
+default/demo/uid can be restored only to revisions, not to times, from 2026-03-01T03:15:00Z to 2026-03-01T03:15:01Z, because the archiver lagged
 `
 	if got := "\n" + out.String(); got != want {
 		t.Errorf("%s\nwant%s", got, want)
 	}
 	out.Reset()
-	if err := printFound(&out, nil, nil); err != nil || out.String() != "No backups found.\n" {
+	if err := printFound(&out, withTotal(nil)); err != nil || out.String() != "No backups found.\n" {
 		t.Errorf("%q, %v", out.String(), err)
 	}
 }
@@ -71,9 +82,10 @@ func TestKnownBackups(t *testing.T) {
 		backup("first", store("ours", "one"), metav1.ConditionTrue), backup("second", store("ours", "two"), metav1.ConditionFalse),
 		backup("theirs", store("other", "one"), metav1.ConditionTrue), backup("new", nil, metav1.ConditionUnknown),
 	).Build()}
-	known, err := knownAs(t.Context(), k, store("ours", "three"))
-	if err != nil || len(known) != 1 || known["a/b/c/d"] != "first (verified), second" {
-		t.Errorf("%v, %v", known, err)
+	listed := &task.FoundBackup{Path: "a/b/c/d"}
+	err := markBackups(t.Context(), k, store("ours", "three"), []task.Found{{Backup: listed}})
+	if err != nil || !slices.Equal(listed.EtcdBackups, []string{"first", "second"}) || !listed.Verified {
+		t.Errorf("%+v, %v", listed, err)
 	}
 }
 

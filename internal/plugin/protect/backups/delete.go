@@ -2,15 +2,20 @@ package backups
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"path"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/agentpod"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/source"
@@ -19,27 +24,32 @@ import (
 
 func deleteCommand(access *cli.Access) *cobra.Command {
 	var d deletion
+	var age string
 	command := &cobra.Command{
-		Use:   "delete BACKUP... (--cluster NAME | --store FILE)",
-		Short: "Delete backups from a store",
-		Long: "Permanently delete backups from a store, together with the EtcdBackups that refer to them. BACKUP is a path " +
-			"that backups list prints, or the name of an EtcdBackup. Nothing is deleted if one of them is a directory, " +
-			"the base of a live archive, in use by a restore, or the data of another namespace.",
-		Example: "  kubectl etcd backups delete before-the-upgrade --cluster demo\n" +
-			"  kubectl etcd backups delete default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/old-0d8f7a6b5c4d --store store.yaml --dry-run",
-		Args:              cobra.MinimumNArgs(1),
+		Use:   "delete (BACKUP... | DIRECTORY... | --older-than AGE [DIRECTORY...]) (--cluster NAME | --store FILE)",
+		Short: "Delete backups, or all data of a deleted cluster, from a store",
+		Long: "Permanently delete data from a store, together with the EtcdBackups that refer to it. BACKUP is a path that backups list prints, or the name " +
+			"of an EtcdBackup. DIRECTORY is NAMESPACE/NAME/UID for all that one deleted cluster has left, or NAMESPACE/NAME for all clusters with that name.\n\n" +
+			"Nothing is deleted if a cluster, a restore or a recovery needs a part of it, or if it is the data of another namespace. If the command is interrupted, run it again.",
+		Example: "  kubectl etcd backups delete before-the-upgrade --cluster demo\n  kubectl etcd backups delete --older-than 90d --cluster demo\n" +
+			"  kubectl etcd backups delete default/demo --store store.yaml --dry-run",
+		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cli.CompleteBackup(access),
 		RunE: func(command *cobra.Command, args []string) (err error) {
+			if err := d.parse(command, args, age); err != nil {
+				return err
+			}
 			if d.k, err = access.Connect(); err != nil {
 				return err
 			}
-			return d.run(command.Context(), args, command.OutOrStdout())
+			return d.run(command.Context(), command.OutOrStdout(), command.ErrOrStderr())
 		},
 	}
 	d.from.AddFlags(command)
 	d.confirmation.Flag(command)
-	command.Flags().BoolVar(&d.dryRun, "dry-run", false, "Check and list the backups, and delete nothing")
-	return cli.WithResult(command, "the paths of the backups, and their EtcdBackups")
+	command.Flags().StringVar(&age, "older-than", "", "Delete only the backups that are older than this, such as 90d. Defaults to the directories of --cluster")
+	command.Flags().BoolVar(&d.dryRun, "dry-run", false, "Check and list what would be deleted, and delete nothing")
+	return cli.WithResult(command, "the backups with their EtcdBackups, and the clusters with their sizes")
 }
 
 // deletion is one run of backups delete.
@@ -48,72 +58,136 @@ type deletion struct {
 	from         source.StoreFlags
 	confirmation cli.Confirmation
 	dryRun       bool
+	// backups and directories are the arguments, and before is the time of --older-than.
+	backups, directories []string
+	before               time.Time
 	// settings has the store, and the spec of the agents that access it.
 	settings *v1alpha1.EtcdBackup
+	// found is the listing, if the deletion needs one.
+	found []task.Found
+
+	// targets and clusters are what is deleted.
+	targets  []deletionTarget
+	clusters []task.FoundCluster
+	// notes say what else the deletion means. breaksArchive reports that it takes a base backup from an archive that stays.
+	notes         []string
+	breaksArchive bool
 }
 
-func (d *deletion) run(ctx context.Context, args []string, out io.Writer) error {
-	targets, err := d.check(ctx, args)
-	if err != nil {
+func (d *deletion) parse(command *cobra.Command, args []string, age string) (err error) {
+	for _, arg := range args {
+		// A trailing slash makes no directory, so that an empty variable in a script does not select one.
+		if parts := strings.Split(cli.NameOf("etcdbackup", arg), "/"); (len(parts) == 2 || len(parts) == 3) && path.Clean(arg) == arg && !slices.Contains(parts, "") {
+			d.directories = append(d.directories, arg)
+		} else {
+			d.backups = append(d.backups, arg)
+		}
+	}
+	byAge := command.Flags().Changed("older-than")
+	switch {
+	case len(d.backups) > 0 && (byAge || len(d.directories) > 0):
+		return fmt.Errorf("%q is not NAMESPACE/NAME or NAMESPACE/NAME/UID: name backups without directories and --older-than", d.backups[0])
+	case len(args) == 0 && (!byAge || d.from.Cluster == ""):
+		return errors.New("name backups or directories, or pass --older-than with --cluster")
+	case byAge:
+		d.before, err = source.ParseTime("older-than", age, time.Now())
+	}
+	return err
+}
+
+func (d *deletion) run(ctx context.Context, out, progress io.Writer) error {
+	if err := d.check(ctx); err != nil {
 		return err
 	}
-	if d.dryRun {
-		cli.SetResult(ctx, d.result(targets))
-		_, err := fmt.Fprint(out, describeTargets("Would delete", targets), "Dry run; nothing was deleted\n")
-		return err
+	switch {
+	case len(d.targets)+len(d.clusters) == 0:
+		return d.report(ctx, out, "", "Nothing to delete\n")
+	case d.dryRun:
+		return d.report(ctx, out, "Would delete", "Dry run; nothing was deleted\n")
 	}
-	if err := d.confirmation.Ask(describeTargets("Will permanently delete", targets)); err != nil {
+	ask := d.confirmation.Ask
+	if len(d.clusters) > 0 || d.breaksArchive || !d.before.IsZero() {
+		ask = d.confirmation.Require
+	}
+	if err := ask(d.describe("Will permanently delete")); err != nil {
 		return err
 	}
 	ctx, cancel := cli.WithTimeout(ctx, d.from.Timeout)
 	defer cancel()
 	var paths []string
-	for _, target := range targets {
+	for _, target := range d.targets {
 		paths = append(paths, target.path)
 	}
-	// A restore may have started while the agent ran, or while the command waited for an answer.
-	if targets, err = findTargets(ctx, d.k, d.settings.Spec.Store, paths); err != nil {
+	// A restore or a cluster may have started while the agent ran, or while the command waited for an answer.
+	users, err := listStoreUsers(ctx, d.k, d.settings.Spec.Store)
+	if err != nil {
 		return err
 	}
-	if err := d.remove(ctx, targets); err != nil {
+	if d.targets, err = users.targets(ctx, paths); err != nil {
+		return err
+	}
+	if err := users.checkDirectories(d.found, d.clusters); err != nil {
+		return err
+	}
+	if err := d.remove(ctx, progress); err != nil && len(d.clusters) > 0 {
+		return fmt.Errorf("%w\nA part of the data may still be in the store: run the command again", err)
+	} else if err != nil {
 		return fmt.Errorf("%w\nThese backups may still be in the store: %s", err, strings.Join(paths, " "))
 	}
-	cli.SetResult(ctx, d.result(targets))
-	_, err = fmt.Fprint(out, describeTargets("Deleted", targets))
-	return err
+	return d.report(ctx, out, "Deleted", "")
 }
 
-func (d *deletion) result(targets []deletionTarget) map[string]any {
+func (d *deletion) report(ctx context.Context, out io.Writer, verb, end string) error {
 	backups := []any{}
-	for _, target := range targets {
+	for _, target := range d.targets {
 		names := []string{}
 		for _, object := range target.objects {
 			names = append(names, object.Name)
 		}
 		backups = append(backups, map[string]any{"path": target.path, "etcdBackups": names})
 	}
-	return map[string]any{"dryRun": d.dryRun, "backups": backups}
+	cli.SetResult(ctx, map[string]any{
+		"dryRun": d.dryRun, "backups": backups, "clusters": append([]task.FoundCluster{}, d.clusters...), "notes": append([]string{}, d.notes...),
+	})
+	_, err := fmt.Fprint(out, d.describe(verb), end)
+	return err
 }
 
-// check resolves the arguments, and has an agent confirm that each is a backup.
-func (d *deletion) check(ctx context.Context, args []string) (targets []deletionTarget, err error) {
+// check selects what is deleted. An agent confirms that each named backup is one.
+func (d *deletion) check(ctx context.Context) (err error) {
 	ctx, cancel := cli.WithTimeout(ctx, d.from.Timeout)
 	defer cancel()
 	if d.settings, err = d.from.Backup(ctx, d.k, "delete"); err != nil {
-		return nil, err
+		return err
 	}
-	if targets, err = findTargets(ctx, d.k, d.settings.Spec.Store, args); err != nil {
-		return nil, err
+	users, err := listStoreUsers(ctx, d.k, d.settings.Spec.Store)
+	if err != nil {
+		return err
 	}
-	return targets, d.runAgent(ctx, targets, true)
+	if len(d.backups) == 0 {
+		return d.selectInDirectories(ctx, users)
+	}
+	if d.targets, err = users.targets(ctx, d.backups); err != nil {
+		return err
+	}
+	for _, target := range d.targets {
+		if owner, name := task.AtPath(target.path); task.IsBase(name) {
+			d.breaksArchive = true
+			d.notes = append(d.notes, fmt.Sprintf("Warning: %s is a base of the archive of %s. The changes from it to the next base can then no longer be restored, "+
+				"and none at all without a base. To delete the archive too, pass that directory", name, owner.Path()))
+		}
+	}
+	return d.runAgent(ctx, true, io.Discard)
 }
 
 // remove deletes the EtcdBackups before the data, so that an interruption leaves none whose data is gone.
-func (d *deletion) remove(ctx context.Context, targets []deletionTarget) error {
+func (d *deletion) remove(ctx context.Context, progress io.Writer) error {
 	var objects []*v1alpha1.EtcdBackup
-	for _, target := range targets {
+	for _, target := range d.targets {
 		objects = append(objects, target.objects...)
 	}
+	// The operator deletes the data of some of them, so the oldest are first.
+	slices.SortStableFunc(objects, func(a, b *v1alpha1.EtcdBackup) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	for _, object := range objects {
 		if err := client.IgnoreNotFound(d.k.Delete(ctx, object, client.Preconditions{UID: &object.UID})); err != nil {
 			return fmt.Errorf("deleting EtcdBackup %s: %w", object.Name, err)
@@ -124,7 +198,7 @@ func (d *deletion) remove(ctx context.Context, targets []deletionTarget) error {
 			return fmt.Errorf("waiting for the operator to release EtcdBackup %s: %w", object.Name, cli.OrCause(ctx, err))
 		}
 	}
-	return d.runAgent(ctx, targets, false)
+	return d.runAgent(ctx, false, progress)
 }
 
 // awaitGone waits for the finalizer, which stops the backup's agents and waits for any restore that reads it.
@@ -141,29 +215,31 @@ func (d *deletion) awaitGone(ctx context.Context, object *v1alpha1.EtcdBackup) e
 	})
 }
 
-func (d *deletion) runAgent(ctx context.Context, targets []deletionTarget, dryRun bool) error {
-	order := &task.BackupDeletion{Paths: map[string]bool{}, DryRun: dryRun}
-	for _, target := range targets {
-		// An EtcdBackup may have lost its data, and the operator deletes the data of some together with the object.
-		order.Paths[target.path] = dryRun && len(target.objects) == 0
+func (d *deletion) runAgent(ctx context.Context, dryRun bool, progress io.Writer) error {
+	order := task.BackupDeletion{Paths: map[string]bool{}, Clusters: d.clusters, DryRun: dryRun}
+	for _, target := range d.targets {
+		if len(d.clusters) == 0 {
+			// An EtcdBackup may have lost its data, and the operator deletes the data of some together with the object.
+			order.Paths[target.path] = dryRun && len(target.objects) == 0
+		}
 	}
-	job, err := agentpod.Start(ctx, d.k, "etcd-delete-", d.settings, task.Task{Kind: task.DeleteNamed, Deletion: order})
-	if err != nil {
-		return err
-	}
-	defer d.k.DeleteJob(ctx, job)
-	_, err = agentpod.Await(ctx, d.k, job)
-	return err
+	return agentpod.Delete(ctx, d.k, d.settings, order, progress)
 }
 
-func describeTargets(verb string, targets []deletionTarget) string {
+func (d *deletion) describe(verb string) string {
 	var text strings.Builder
-	for _, target := range targets {
+	for _, target := range d.targets {
 		text.WriteString(verb + " " + target.path)
 		for _, object := range target.objects {
 			text.WriteString(" and etcdbackup/" + object.Name)
 		}
 		text.WriteString("\n")
+	}
+	for _, c := range d.clusters {
+		fmt.Fprintf(&text, "%s all of %s: %s, of which the archive has %s, in %s\n", verb, c.Path(), human.Size(c.Size), human.Size(c.ArchiveSize), cli.Count(int(c.Objects), "object"))
+	}
+	for _, note := range d.notes {
+		text.WriteString(note + "\n")
 	}
 	return text.String()
 }

@@ -69,8 +69,9 @@ func clientWithStoreUsers(t *testing.T) *cli.Client {
 func TestBackupsDelete_RefusesBeforeItChangesAnything(t *testing.T) {
 	k := clientWithStoreUsers(t)
 	for arg, want := range map[string]string{
-		"default/demo/uid":                    "directories are never deleted",
-		demoDirectory:                         "directories are never deleted",
+		"default/demo/uid":                    "name backups without directories",
+		demoDirectory:                         "without a trailing slash",
+		"default/demo/":                       "without a trailing slash",
 		demoDirectory + "archive":             "continuous archive",
 		demoDirectory + "..":                  "must not contain",
 		demoDirectory + "../../../prod/a/b/c": "must not contain",
@@ -112,16 +113,20 @@ func TestBackupsDelete_ResolvesUnusedBackupsWithTheRoleAdmin(t *testing.T) {
 		},
 	})
 	args := []string{"free", "twin", "done-safety", "default/demo/old/" + baseName, demoDirectory + "elsewhere"}
-	targets, err := findTargets(t.Context(), k, bucket("b", ""), args)
+	users, err := listStoreUsers(t.Context(), k, bucket("b", ""))
+	if err != nil {
+		t.Fatal(err)
+	}
+	targets, err := users.targets(t.Context(), args)
 	const want = `Deleted default/demo/uid/free and etcdbackup/free and etcdbackup/twin
 Deleted default/demo/uid/done-safety and etcdbackup/done-safety
 Deleted default/demo/old/base-0000000000000000001
 Deleted default/demo/uid/elsewhere
 `
-	if got := describeTargets("Deleted", targets); err != nil || got != want {
+	if got := (&deletion{targets: targets}).describe("Deleted"); err != nil || got != want {
 		t.Errorf("got\n%swant\n%s%v", got, want, err)
 	}
-	if _, err := findTargets(t.Context(), k, bucket("b", ""), []string{"shared"}); err == nil || !strings.Contains(err.Error(), "staging may use it") {
+	if _, err := users.targets(t.Context(), []string{"shared"}); err == nil || !strings.Contains(err.Error(), "staging may use it") {
 		t.Errorf("a shared backup: %v", err)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -37,8 +38,7 @@ type storeUsers struct {
 	everywhere *v1alpha1.EtcdBackupList
 }
 
-// findTargets resolves paths and names of EtcdBackups. Its error names each backup that must not be deleted.
-func findTargets(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore, args []string) ([]deletionTarget, error) {
+func listStoreUsers(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore) (*storeUsers, error) {
 	u := &storeUsers{k: k, store: store, everywhere: &v1alpha1.EtcdBackupList{}}
 	for _, list := range []client.ObjectList{&u.backups, &u.restores, &u.clusters} {
 		if err := k.List(ctx, list, client.InNamespace(k.Namespace)); err != nil {
@@ -50,7 +50,11 @@ func findTargets(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore
 	} else if err != nil {
 		return nil, err
 	}
-	var targets []deletionTarget
+	return u, nil
+}
+
+// targets resolves paths and names of EtcdBackups. Its error names each backup that must not be deleted.
+func (u *storeUsers) targets(ctx context.Context, args []string) (targets []deletionTarget, _ error) {
 	var refusals []error
 	for _, arg := range args {
 		target, err := u.target(ctx, arg)
@@ -130,8 +134,7 @@ func checkBackupPath(location, namespace string) error {
 	case len(parts) > 3 && parts[3] == "archive":
 		return errors.New("it belongs to a continuous archive, and is not a backup")
 	case len(parts) != 4 || slices.Contains(parts, ""):
-		return errors.New("it is not the path of one backup, and directories are never deleted: " +
-			"pass <namespace>/<cluster>/<UID>/<backup> as backups list prints it")
+		return errors.New("it is not the path of one backup, nor a directory: pass either as backups list prints it, without a trailing slash")
 	case parts[0] != namespace:
 		return fmt.Errorf("its data belongs to namespace %s, not to %s", parts[0], namespace)
 	}
@@ -151,6 +154,15 @@ func (u *storeUsers) checkUses(location string) error {
 // checkClusters refuses what is read from a cluster's directory without an EtcdBackup.
 func (u *storeUsers) checkClusters(location string) error {
 	owner, name := task.AtPath(location)
+	for i := range u.clusters.Items {
+		c := &u.clusters.Items[i]
+		for _, data := range lifecycle.Of(c).Recovery().Earlier {
+			offered := cmp.Or(data.Directory, data.UID) == owner.UID && (data.Backup == name || data.Backup != "" && data.Archived && task.IsBase(name))
+			if offered && lifecycle.Of(c).AwaitsStore() && u.usesStore(c) {
+				return fmt.Errorf("EtcdCluster %s is waiting, and may continue this data. If you do not want it, first run: %s", c.Name, kubectl.For(c).Dismiss(data.UID))
+			}
+		}
+	}
 	i := slices.IndexFunc(u.clusters.Items, func(c v1alpha1.EtcdCluster) bool { return string(c.UID) == owner.UID })
 	if i < 0 {
 		return nil
@@ -163,17 +175,16 @@ func (u *storeUsers) checkClusters(location string) error {
 			return fmt.Errorf("EtcdRestore %s uses it: wait until that has finished", r.Name)
 		}
 	}
-	if task.IsBase(name) && u.hasArchiveOf(c) {
+	if task.IsBase(name) && u.usesStore(c) && c.Spec.Backup.Continuous != nil {
 		return fmt.Errorf("it is a base of the live archive of EtcdCluster %s, which deletes it after "+
 			"spec.backup.continuous.keepFor", c.Name)
 	}
 	return nil
 }
 
-func (u *storeUsers) hasArchiveOf(c *v1alpha1.EtcdCluster) bool {
+func (u *storeUsers) usesStore(c *v1alpha1.EtcdCluster) bool {
 	spec := c.Spec.Backup
-	return spec != nil && spec.Continuous != nil &&
-		(jobs.SamePlace(&spec.Store, u.store) || spec.Secondary != nil && jobs.SamePlace(&spec.Secondary.Store, u.store))
+	return spec != nil && (jobs.SamePlace(&spec.Store, u.store) || spec.Secondary != nil && jobs.SamePlace(&spec.Secondary.Store, u.store))
 }
 
 // checkOtherNamespaces refuses a backup that an EtcdBackup of another namespace refers to.

@@ -16,6 +16,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
 )
@@ -82,6 +83,9 @@ func TestReceiveSnapshot_WritesTheChecksumOnlyAfterVerifying(t *testing.T) {
 		if name == "whole" && (err != nil || !bytes.Equal(written.Bytes(), whole)) ||
 			name != "whole" && (err == nil || written.Len() > len(database)) {
 			t.Errorf("%s: wrote %d bytes, %v", name, written.Len(), err)
+		}
+		if strings.HasPrefix(name, "cut") && (!errors.As(err, new(cli.UnknownError)) || strings.Contains(err.Error(), "corrupt")) {
+			t.Errorf("%s: the error blames the backup: %v", name, err)
 		}
 	}
 }

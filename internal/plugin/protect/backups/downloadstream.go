@@ -19,6 +19,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/agentpod"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/printable"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -41,7 +42,7 @@ func receiveSnapshot(output io.Reader, to, progress io.Writer) (task.Download, e
 		}
 		switch {
 		case err != nil:
-			return task.Download{}, fmt.Errorf("the agent's answer is incomplete: %w; retry", err)
+			return task.Download{}, agentpod.Incomplete(err)
 		case reply.Problem != "":
 			return task.Download{}, errors.New(printable.Text([]byte(reply.Problem)))
 		case reply.Progress != nil:
@@ -64,8 +65,11 @@ func unpackSnapshot(compressed io.Reader, to io.Writer, snapshot *task.Download,
 	}
 	defer func() { go plain.Close() }() // Close waits for a pending read, which ends only after the agent has exited.
 	invalid := func(err error) error {
-		return fmt.Errorf("the snapshot from %s is truncated or corrupt: %w; retry, or choose another backup",
-			snapshot.Backup, err)
+		// The agent reports a backup that is too short itself.
+		if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
+			return agentpod.Incomplete(err)
+		}
+		return fmt.Errorf("the snapshot from %s is corrupt: %w; retry, or choose another backup", snapshot.Backup, err)
 	}
 	sum, buffer := sha256.New(), make([]byte, downloadBuffer)
 	for done, size := int64(0), snapshot.Size-sha256.Size; done < size; {

@@ -18,7 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
-// acknowledgeWithin is how long the operator may take to record a request. An older one never does.
+// acknowledgeWithin is how long the operator may take to record a request.
 const acknowledgeWithin = time.Minute
 
 func drillCommand(access *cli.Access) *cobra.Command {
@@ -52,7 +52,11 @@ func drillCommand(access *cli.Access) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			cli.SetResult(ctx, drill)
+			cli.SetResult(ctx, struct {
+				Namespace string `json:"namespace"`
+				Cluster   string `json:"cluster"`
+				*v1alpha1.DrillStatus
+			}{cluster.Namespace, cluster.Name, drill})
 			fmt.Fprintf(out, "etcdcluster/%s drill requested; %s will have the result\n", cluster.Name, where)
 			if !waits.Enabled {
 				return nil
@@ -135,8 +139,6 @@ func awaitDrill(ctx context.Context, k *cli.Client, name string, drill *v1alpha1
 func stepBeforeDrill(status v1alpha1.BackupStatus) cli.Step {
 	running := func(drill *v1alpha1.DrillStatus) bool { return drill != nil && drill.Outcome == "Running" }
 	switch {
-	case status.Drill != nil && status.Drill.Request == status.DrillRequest:
-		return cli.Step{Doing: "the operator ignores --backup and drills the latest data instead. Upgrade the operator", Failed: true}
 	case status.DrillWaitsFor != "":
 		return cli.Step{Doing: "the drill is waiting: " + status.DrillWaitsFor}
 	case running(status.Drill) || running(status.ChosenDrill):

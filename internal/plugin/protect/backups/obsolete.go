@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/lineage"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
@@ -15,12 +14,14 @@ import (
 )
 
 // printObsolete names the directories that no recovery needs, and the history that they have. It omits those of existing clusters.
-func printObsolete(out io.Writer, found []task.Found, existing []v1alpha1.EtcdCluster) error {
+func printObsolete(out io.Writer, found []task.Found) error {
 	for _, c := range lineage.Obsolete(lineage.Clusters(found)) {
-		if slices.ContainsFunc(existing, func(cluster v1alpha1.EtcdCluster) bool { return string(cluster.UID) == c.UID }) {
+		if slices.ContainsFunc(found, func(f task.Found) bool {
+			return f.Cluster != nil && f.Cluster.Cluster == c.Cluster && f.Cluster.State == stateRunning
+		}) {
 			continue
 		}
-		if _, err := fmt.Fprintf(out, "A later cluster continues %s/, so a recovery does not need that directory. If you delete it, you lose %s.\n",
+		if _, err := fmt.Fprintf(out, "A later cluster continues %s, so a recovery does not need that directory. If you delete it, you lose %s.\n",
 			c.Path(), describeHistory(found, c.Cluster)); err != nil {
 			return err
 		}

@@ -13,16 +13,18 @@ import (
 )
 
 // printBursts lists the deletions for people, the latest last.
-func (a Answer) printBursts(to io.Writer) error {
+func (a Answer) printBursts(to io.Writer, kind task.QueryKind) error {
 	const shown = 5
 	out := bufio.NewWriter(to)
 	switch {
 	case len(a.bursts) > 0:
 	case len(a.gaps) > 0:
 		fmt.Fprintln(out, "The history is incomplete: no deletion is recorded, but there may have been some in a gap.")
+	case kind == task.ListKeyDeletions:
+		fmt.Fprintln(out, "No deletions found. For a longer period, use --since.")
 	default:
 		fmt.Fprintln(out, "No deletions found, except for those that controllers perform routinely. For a longer period, use --since.")
-		fmt.Fprintln(out, "--deleted lists only Kubernetes objects. For plain keys, use --prefix instead.")
+		fmt.Fprintln(out, "These are the deletions of Kubernetes objects. For plain keys, add --prefix.")
 	}
 	for _, b := range a.bursts {
 		deleted := strings.Join(b.Deleted[:min(shown, len(b.Deleted))], ", ")

@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,18 +25,18 @@ const pastHelp = "\n\nFor a Kubernetes object, write KIND/NAME as for kubectl, a
 func historyCommand(access *cli.Access) *cobra.Command {
 	p := &pastFlags{query: task.Query{Kind: task.History}}
 	command := p.command(access, &cobra.Command{
-		Use:   "history [CLUSTER] (KEY | KIND/NAME | --prefix PREFIX | --deleted)",
-		Short: "List the changes of keys, or recent deletions of Kubernetes objects",
+		Use:   "history [CLUSTER] [KEY | KIND/NAME | --prefix PREFIX] [--deleted]",
+		Short: "List the changes of keys, or recent deletions",
 		Long: "List the changes of keys with their time, revision and kind. Only the continuous archive has times; the live cluster and backups add the changes that it lacks.\n\n" +
-			"With --deleted, list the deletions of Kubernetes objects instead, by default of the last hour. They are grouped into bursts, each with the command that undoes it. " +
+			"With --deleted, list the deletions of the selected keys instead, or without a selection those of Kubernetes objects, by default of the last hour. They are grouped into bursts, each with the command that undoes it. " +
 			"What controllers delete routinely is omitted.",
 		Example: "  kubectl etcd history demo /app/config\n  kubectl etcd history demo deployment/web --in shop --values\n  kubectl etcd history demo --prefix /app/ --since '1h ago'\n" +
-			"  kubectl etcd history demo --deleted --since 1h --in shop",
+			"  kubectl etcd history demo --deleted --since 1h --in shop\n  kubectl etcd history demo --deleted --prefix /app/",
 	})
 	p.pointFlags(command, &p.query.From, "since", "", "List only changes from this time on")
 	p.pointFlags(command, &p.query.To, "until", "", "List only changes up to this time")
 	command.Flags().BoolVar(&p.query.Values, "values", false, "Include the values, or the diffs of Kubernetes objects")
-	command.Flags().BoolVar(&p.deleted, "deleted", false, "List the deletions of Kubernetes objects. --in limits them to a namespace")
+	command.Flags().BoolVar(&p.deleted, "deleted", false, "List the deletions of the selected keys, or of Kubernetes objects. --in limits objects to a namespace")
 	command.MarkFlagsMutuallyExclusive("deleted", "values")
 	return command
 }
@@ -134,22 +133,21 @@ func (p *pastFlags) parse(command *cobra.Command, args []string, now time.Time) 
 			notes = append(notes, fmt.Sprintf("--%s is %s", flag.Name, source.DescribeTime(flags.point.Time)))
 		}
 	}
-	if p.deleted {
-		p.query = task.Query{Kind: task.ListDeletions, Deleted: &task.Deleted{
-			Since: cmp.Or(p.query.From.Time, cmp.Or(p.query.To.Time, now).Add(-time.Hour)), Until: p.query.To.Time, Namespace: p.where.Namespace, Prefix: p.where.Prefix,
-		}}
+	switch since := cmp.Or(p.query.From.Time, cmp.Or(p.query.To.Time, now).Add(-time.Hour)); {
+	case !p.deleted:
+	case p.query.Object != nil:
+		return "", nil, fmt.Errorf("--deleted lists the deletions of all objects, or of plain keys; for the changes of %s, omit it", printable.Line([]byte(p.query.Object.String())))
+	case len(p.query.Selector.Keys)+len(p.query.Selector.Prefixes) > 0:
+		p.query.Kind, p.query.From.Time = task.ListKeyDeletions, since
+	default:
+		p.query = task.Query{Kind: task.ListDeletions, Deleted: &task.Deleted{Since: since, Until: p.query.To.Time, Namespace: p.where.Namespace, Prefix: p.where.Prefix}}
 	}
 	return strings.Join(args, ""), notes, nil
 }
 
 // parseKey selects the key or the object in the arguments, and returns the others.
 func (p *pastFlags) parseKey(command *cobra.Command, args []string) ([]string, error) {
-	switch {
-	case p.deleted && len(args) == 2:
-		return nil, fmt.Errorf("--deleted lists all deletions; for the changes of %s, omit it", printable.Line([]byte(args[1])))
-	case p.deleted && len(p.query.Selector.Prefixes) > 0:
-		return nil, errors.New("--deleted lists only Kubernetes objects; for plain keys, use --prefix without --deleted")
-	case p.deleted:
+	if p.deleted && len(args) < 2 && len(p.query.Selector.Prefixes) == 0 {
 		return args, nil
 	}
 	if selector := &p.query.Selector; len(args) == 2 || len(args) == 1 && len(selector.Prefixes) == 0 {

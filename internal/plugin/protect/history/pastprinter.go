@@ -42,8 +42,8 @@ func historyTime(at time.Time) string { return at.Local().Format("2006-01-02 15:
 
 // Print writes the changes for people.
 func (a Answer) Print(to io.Writer, query task.Query) error {
-	if query.Kind == task.ListDeletions {
-		return a.printBursts(to)
+	if query.Kind == task.ListDeletions || query.Kind == task.ListKeyDeletions {
+		return a.printBursts(to, query.Kind)
 	}
 	if len(a.Changes) == 0 {
 		return a.printNothing(to, query)

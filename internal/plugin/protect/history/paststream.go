@@ -2,6 +2,7 @@ package history
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -30,8 +31,8 @@ type pastStream struct {
 	size int
 	// tail is the part of a document after its items.
 	tail []byte
-	// last is the revision of the last change.
-	last int64
+	// first is the revision of the first change.
+	first int64
 }
 
 // add takes the next reply.
@@ -42,7 +43,7 @@ func (s *pastStream) add(reply task.Reply) (err error) {
 	s.collect(reply)
 	if c := reply.Change; c != nil {
 		if s.size += len(c.Key) + len(c.Value) + len(c.Previous) + changeBytes; !s.details {
-			s.last = c.Revision
+			s.first = cmp.Or(s.first, c.Revision)
 		}
 	}
 	return err
@@ -72,8 +73,9 @@ func (s *pastStream) finish(failed error) error {
 		_, err := s.out.Write(s.tail)
 		return err
 	}
-	if s.query.Kind == task.History && s.last > 0 {
-		fmt.Fprintf(s.errOut, "A time or a revision includes its change. For the state before the last change, use --revision %d\n", s.last-1)
+	if s.query.Kind == task.History && s.first > 0 {
+		fmt.Fprintf(s.errOut, "A time or a revision includes its change. For the state before all of these changes, use --revision %d. "+
+			"For the commands that undo deletions, run history with --deleted\n", s.first-1)
 	}
 	return nil
 }

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
@@ -48,7 +47,7 @@ func readReplies(output io.Reader, visit func(task.Reply) error) error {
 	for replies := bufio.NewReaderSize(output, 64<<10); ; {
 		switch reply, err := task.ReadReply(replies); {
 		case err != nil:
-			return fmt.Errorf("the agent's answer is incomplete: %w; retry", err)
+			return agentpod.Incomplete(err)
 		case reply.Problem != "":
 			return errors.New(printable.Text([]byte(reply.Problem)))
 		case reply.End:
