@@ -52,6 +52,8 @@ type listing struct {
 
 	prefix  string
 	objects []objectstore.Object
+	// forRecovery is set if a cluster will choose its data from the listing.
+	forRecovery bool
 }
 
 // listJoined lists a prefix with the segments of its archives joined, and returns the totals of each cluster by its directory.
@@ -124,7 +126,11 @@ func (l listing) describe(ctx context.Context, details bool) (all []task.Found, 
 // describeCluster returns everything but the backups of a cluster. ids has the etcd cluster ID of each backup.
 func (l listing) describeCluster(ctx context.Context, owner task.Cluster, ids map[string]string, details bool) (all []task.Found, err error) {
 	c := cluster(task.Task{Cluster: owner})
-	ranges, err := archive.Restorable(ctx, l, c)
+	stretches := archive.Restorable
+	if l.forRecovery && slices.ContainsFunc(slices.Collect(maps.Keys(ids)), func(backup string) bool { return path.Dir(backup) == owner.Path() }) {
+		stretches = archive.Stretches // The user must agree before an older backup takes the place of an archive that has lost its base.
+	}
+	ranges, err := stretches(ctx, l, c)
 	for _, r := range ranges {
 		id := ""
 		for _, base := range r.Bases {

@@ -28,7 +28,7 @@ func (c *listCache) List(ctx context.Context, prefix string) (objects []objectst
 			return nil, err
 		}
 	}
-	objects, err = listing{c.Store, c.directory, c.objects}.List(ctx, prefix)
+	objects, err = listing{Store: c.Store, prefix: c.directory, objects: c.objects}.List(ctx, prefix)
 	return slices.DeleteFunc(objects, func(o objectstore.Object) bool { return c.deleted[o.Name] }), err
 }
 

@@ -65,6 +65,12 @@ func TestListJoined_KeepsOneEntryForAnArchiveWithoutGaps(t *testing.T) {
 	if found, err := l.describeCluster(t.Context(), listedCluster, nil, false); err != nil || len(found) > 0 {
 		t.Errorf("without its base backup, the archive is listed as %+v: %v", found[0].Archive, err)
 	}
+	l.forRecovery = true
+	for want, backups := range []map[string]string{nil, {"ns/db/uid/older": ""}} {
+		if found, err := l.describeCluster(t.Context(), listedCluster, backups, false); err != nil || len(found) != want {
+			t.Errorf("with the backups %v, a recovery finds %d ranges: %v", backups, len(found), err)
+		}
+	}
 }
 
 func TestListJoined_FindsTheSameRangesAsAllSegments(t *testing.T) {

@@ -55,7 +55,7 @@ func clustersNamedAs(ctx context.Context, s objectstore.Store, c task.Cluster) (
 	if err != nil {
 		return nil, err
 	}
-	found, err := listing{s, prefix, objects}.describe(ctx, true)
+	found, err := listing{Store: s, prefix: prefix, objects: objects, forRecovery: true}.describe(ctx, true)
 	return lineage.Clusters(found), err
 }
 

@@ -96,6 +96,7 @@ func listEarlier(ctx context.Context, s objectstore.Store, own task.Cluster) ([]
 	if !slices.ContainsFunc(listed.objects, func(o objectstore.Object) bool { return !strings.HasPrefix(o.Name, prefix+own.UID+"/") }) {
 		return readRecords(ctx, listed, own)
 	}
+	listed.forRecovery = true
 	return listed.describe(ctx, true)
 }
 

@@ -94,7 +94,7 @@ func TestRefusedCommands(t *testing.T) {
 	for command, want := range map[string]string{
 		"backups list":                           "at least one of the flags in the group [cluster store] is required",
 		"backups delete a":                       "at least one of the flags in the group [cluster store] is required",
-		"backups delete --cluster a":             "usage: kubectl etcd backups delete BACKUP",
+		"backups delete --cluster a":             "name backups or directories",
 		"backups list --cluster a --store b":     "none of the others can be",
 		"backups list --cluster a -o xml":        `invalid argument "xml" for "-o, --output" flag: must be json or yaml`,
 		"backups lst":                            `unknown command "lst" for "kubectl etcd backups": did you mean list?`,

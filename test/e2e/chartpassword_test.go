@@ -3,13 +3,16 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
@@ -18,7 +21,7 @@ func chartPasswords(k *live.Kubernetes) (found []string) {
 	for name, key := range map[string]string{"shop-etcd": "etcd-root-password", "shop-etcd-root": "password"} {
 		secret := &corev1.Secret{}
 		_ = k.Get(context.Background(), objectKey(k.Namespace, name), secret) // A missing Secret has no password.
-		found = append(found, string(secret.Data[key]))
+		found = append(found, cmp.Or(string(secret.Data["from-values"]), string(secret.Data[key])))
 	}
 	return found
 }
@@ -55,6 +58,10 @@ var _ = DescribeTable("No retired root password returns", localOnly, Label("helm
 	has("second")
 	helm("rollback shop 1")
 	has("second")
+	helm(upgrade + ",auth.rbac.rootPassword=bad")
+	has("bad")
+	helm("rollback shop 1")
+	has("second")
 
 	By("installing again without the password from the values")
 	helm(upgrade + ",auth.rbac.rootPassword=third")
@@ -78,3 +85,21 @@ var _ = DescribeTable("No retired root password returns", localOnly, Label("helm
 	Entry("with Helm 4", long, "helm"),
 	Entry("with Helm 3", sweep, helm3),
 )
+
+var _ = It("No retired root password returns in a release that uses the operator's Secret", localOnly, Label("helm"), long, func() {
+	k := live.Connect(GinkgoTB())
+	// The chart of earlier releases named no Secret.
+	cluster := k.Cluster("shop-etcd", 1)
+	cluster.Spec.Services.Client.Name, cluster.Spec.Security.Auth.Mode = "shop-etcd", v1alpha1.AuthEnabled
+	cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSDisabled
+	k.MustCreate(cluster)
+	k.WaitSettled("shop-etcd", patience)
+	generated := strings.Join(chartPasswords(k), "")
+	const upgrade = "helm upgrade --install shop ../../charts/etcd-cluster --take-ownership --set replicaCount=1,persistence.size=1Gi"
+	for _, step := range [][2]string{{upgrade, generated}, {upgrade + ",auth.rbac.rootPassword=bad", "bad"}, {"helm rollback shop 1", generated}} {
+		k.Shell(step[0] + " --force-conflicts --namespace " + k.Namespace)
+		etcdctlAsRoot(k, "shop-etcd", "http", step[1], "get", "key")
+		k.WaitSettled("shop-etcd", patience)
+	}
+	Consistently(chartPasswords, "5s", "1s").WithArguments(k).Should(ConsistOf(generated, ""))
+})

@@ -4,7 +4,8 @@
 {{- $name := include "etcd-cluster.name" . }}
 {{- $password := include "etcd-cluster.string" $rbac.rootPassword | b64enc }}
 {{- $stored := lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) | dig "data" "etcd-root-password" "" }}
-{{- $copy := lookup "v1" "Secret" .Release.Namespace (print $name "-root") | dig "data" "password" "" }}
+{{- $copies := lookup "v1" "Secret" .Release.Namespace (print $name "-root") | dig "data" dict }}
+{{- $copy := get $copies "from-values" | default (get $copies "password") }}
 {{- if $generated }}{{ $password = $stored | default $copy }}{{ end }}
 {{- if and (not $password) (include "etcd-cluster.hasLookup" .) }}
 {{- /* The operator does not replace the root password of existing data with one that has this prefix. */}}

@@ -3,7 +3,6 @@ package auth
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,12 +15,14 @@ import (
 )
 
 // The cluster chart's root password is in two Secrets: the chart's, which the spec names and parents of Bitnami's chart read, and
-// <cluster>-root. The operator keeps them equal. It also generates the password if the chart cannot, as under Argo CD.
+// <cluster>-root. The operator keeps a generated one equal in both. It also generates the password if the chart cannot, as under Argo CD.
 const (
 	// chartGeneratedAnnotation marks a Secret whose password is not in the values. The operator writes no other.
 	chartGeneratedAnnotation = "etcd-cluster/generated"
 	// chartPasswordKey has the password in the chart's Secret. In <cluster>-root it has the last one that both had, which shows the side that changed.
 	chartPasswordKey = "etcd-root-password" //nolint:gosec // It is a name.
+	// givenKey in <cluster>-root has the password from the values. The earlier one stays beside it, for a rollback.
+	givenKey = "from-values"
 	// provisionalPrefix marks a password that Helm has generated for a cluster that may get existing data.
 	provisionalPrefix = "provisional-"
 )
@@ -43,26 +44,32 @@ func readChartSecrets(ctx context.Context, live client.Reader, c resources.Clust
 	return chartSecrets{chart, root, !problem.IsZero()}, err
 }
 
-func chartPassword(secret *corev1.Secret) string {
+func valueOf(secret *corev1.Secret, key string) string {
 	if secret == nil {
 		return ""
 	}
-	return string(secret.Data[chartPasswordKey])
+	return string(secret.Data[key])
+}
+
+// isGiven reports whether the chart's Secret has a password from the values.
+func (s chartSecrets) isGiven() bool {
+	return s.chart != nil && s.chart.Annotations[chartGeneratedAnnotation] != "true"
 }
 
 // wanted returns the password that both Secrets should have, or "" for a new one, and whether they need a write.
 func (s chartSecrets) wanted(c resources.Cluster) (password string, due bool) {
-	inChart, inRoot, last := chartPassword(s.chart), Password(s.root), chartPassword(s.root)
-	writable := s.chart != nil && s.chart.Annotations[chartGeneratedAnnotation] == "true"
+	inChart, inRoot, last, given := valueOf(s.chart, chartPasswordKey), Password(s.root), valueOf(s.root, chartPasswordKey), valueOf(s.root, givenKey)
 	switch {
-	case inChart == "":
+	case inChart == "" && !s.isGiven():
 		// Helm would refuse to adopt a Secret of the operator. Its next upgrade creates the Secret again.
-		return inRoot, writable || s.chart == nil && !isHelmRelease(c)
+		return cmp.Or(given, inRoot), s.chart != nil || !isHelmRelease(c)
 	case s.rootIsTaken, !usable([]byte(inChart)):
 		return "", false
+	case s.isGiven():
+		return inChart, given != inChart || metav1.IsControlledBy(s.root, c.EtcdCluster) != OwnsAuthSecrets(c)
 	case inRoot == inChart:
 		return inChart, last != inChart || AuthSecretDue(c, s.root)
-	case inRoot == "", !writable:
+	case inRoot == "", given == inChart:
 		return inChart, true
 	case inChart == last, last != "" && isEdited(s.root, KeyPassword) && !isEdited(s.chart, chartPasswordKey):
 		return inRoot, true // The user's change also outlasts a rollback to a revision with the earlier password.
@@ -80,7 +87,7 @@ func isEdited(secret *corev1.Secret, key string) bool {
 
 // isGenerated reports whether the password must not replace one that the data has, because the user has chosen it in neither Secret.
 func (s chartSecrets) isGenerated() bool {
-	password := chartPassword(s.chart)
+	password := valueOf(s.chart, chartPasswordKey)
 	chosenInRoot := Password(s.root) == password && password != "" && !isGenerated(s.root, KeyPassword)
 	return strings.HasPrefix(password, provisionalPrefix) || password != "" && isGenerated(s.chart, chartPasswordKey) && !chosenInRoot
 }
@@ -122,13 +129,11 @@ func writeChartSecrets(ctx context.Context, w *kube.Writer, c resources.Cluster,
 			Namespace: c.Namespace, Name: name, Labels: c.Names().KeptLabels(),
 			Annotations: map[string]string{chartGeneratedAnnotation: "true"},
 		}})
-	case chartPassword(chart) != password:
+	case valueOf(chart, chartPasswordKey) != password:
 		filled := chart.DeepCopy()
 		filled.Data = data
 		if err = w.Patch(ctx, chart, filled); err == nil && isHelmRelease(c) {
-			// Helm 4 would refuse to change a field that the operator owns.
-			filled.ManagedFields = slices.DeleteFunc(filled.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == naming.FieldManager })
-			err = w.Patch(ctx, chart, filled)
+			err = disown(ctx, w, filled) // Helm 4 would refuse to change a field that the operator owns.
 		}
 	}
 	if err != nil || secrets.rootIsTaken {
@@ -136,5 +141,25 @@ func writeChartSecrets(ctx context.Context, w *kube.Writer, c resources.Cluster,
 	}
 	root := AuthSecret(c, c.Names().DefaultRootSecret(), password)
 	root.Data[chartPasswordKey] = data[chartPasswordKey]
-	return w.WriteSecret(ctx, root, secrets.root)
+	if !secrets.isGiven() {
+		return w.WriteSecret(ctx, root, secrets.root)
+	}
+	root.Data[givenKey] = []byte(password)
+	if earlier := Password(secrets.root); earlier != "" {
+		root.Data[KeyPassword], root.Data[chartPasswordKey] = []byte(earlier), secrets.root.Data[chartPasswordKey]
+	}
+	if err := w.WriteSecret(ctx, root, secrets.root); err != nil {
+		return err
+	}
+	return disown(ctx, w, root) // After a rollback, the earlier password must replace this one, which a generated one would not.
+}
+
+// disown removes the operator from the field managers of a Secret that it has just written.
+func disown(ctx context.Context, w *kube.Writer, secret *corev1.Secret) error {
+	for i := range secret.ManagedFields {
+		if secret.ManagedFields[i].Manager == naming.FieldManager {
+			secret.ManagedFields[i].FieldsV1 = metav1.NewFieldsV1("{}")
+		}
+	}
+	return w.Patch(ctx, secret, secret)
 }

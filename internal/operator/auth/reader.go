@@ -105,7 +105,8 @@ func (r *Reader) readPasswords(ctx context.Context, c resources.Cluster, recorde
 	}
 	a.clusterID = recorded.ClusterID
 	before, looked := r.Memory.last, r.Memory.last != nil && r.Memory.last.clusterID == a.clusterID
-	if looked && before.generation == a.generation && len(before.SecretsDue) == 0 && a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
+	if looked && before.generation == a.generation && len(before.SecretsDue) == 0 &&
+		a.readAt.Sub(before.readAt).Abs() < kube.ReadSecretsEvery && state.AuthSettled(recorded.Auth, a.Wanted, before.Hash) {
 		return before, nil
 	}
 	a.Users, a.Roles = AuthUsers(c), AuthRoles(c)
@@ -274,7 +275,7 @@ func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster
 // AuthSecretDue is whether one of the operator's own Secrets of passwords has to be written: it has none, or it does not go with
 // the EtcdCluster as it should, or goes though it should not, or others may take it for theirs.
 func AuthSecretDue(c resources.Cluster, secret *corev1.Secret) bool {
-	return secret == nil || !usable(secret.Data[KeyPassword]) || c.Names().MayBePruned(secret) ||
+	return secret == nil || !usable(secret.Data[KeyPassword]) || valueOf(secret, givenKey) != "" || c.Names().MayBePruned(secret) ||
 		metav1.IsControlledBy(secret, c.EtcdCluster) != OwnsAuthSecrets(c)
 }
 

@@ -30,11 +30,12 @@ func (k *Client) Exec(ctx context.Context, pod, container string, program []stri
 		return err
 	}
 	err = executor.StreamWithContext(ctx, remotecommand.StreamOptions{Stdin: with.In, Stdout: with.Out, Stderr: with.Err})
-	if err == nil || ExitCode(err) > 0 {
+	switch {
+	case err == nil || ExitCode(err) > 0:
 		return err
-	} else if ctx.Err() != nil { // As by Ctrl-C, which is how people end a watch.
+	case ctx.Err() != nil: // As by Ctrl-C, which is how people end a watch.
 		return context.Cause(ctx)
-	} else if !strings.Contains(strings.ToLower(err.Error()), "forbidden") {
+	case !strings.Contains(strings.ToLower(err.Error()), "forbidden"):
 		return Unknown(fmt.Errorf("the connection to pod %s/%s failed, which also happens if the output is not read for a minute: %w; retry", k.Namespace, pod, err))
 	}
 	return fmt.Errorf("running %s in pod %s/%s (requires the RBAC permission to create pods/exec): %w", program[0], k.Namespace, pod, err)

@@ -88,7 +88,7 @@ func (p *printed) Write(text []byte) (int, error) {
 		done <- err
 	}()
 	defer context.AfterFunc(p.ctx, func() {
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		select {
 		case done <- context.Cause(p.ctx):
 		default:

@@ -3,9 +3,7 @@
 package operator
 
 import (
-	"encoding/json"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -14,43 +12,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
-
-func TestBackupsDelete_RetiresAPredecessorAndThenTheCluster(t *testing.T) {
-	t.Parallel()
-	s := newScene(t)
-	s.operate()
-	store := s.store()
-	file, err := json.Marshal(store)
-	if err != nil {
-		t.Fatal(err)
-	}
-	flags := []string{"--store", filepath.Join(t.TempDir(), "store.json"), "--image", "etcd-operator:test"}
-	s.writeFile(flags[1], string(file))
-	retire := func(directory string) {
-		t.Helper()
-		out := s.kubectlEtcd(append([]string{"backups", "delete", directory, "--yes"}, flags...)...)
-		if listed := s.kubectlEtcd(append([]string{"backups", "list"}, flags...)...); !strings.Contains(out, "Deleted all of "+directory) || strings.Contains(listed, directory) {
-			t.Fatalf("the command prints %s\nand the store has %s", out, listed)
-		}
-	}
-	s.create(s.demo(1, continuesLatest))
-	s.backUpValue("first")
-	first := s.recreate(continuesLatest)
-	s.says("DataContinued", v1alpha1.ReasonContinued, first)
-	s.backUpValue("second")
-	retire(s.namespace + "/demo/" + first)
-	s.says("DataContinued", v1alpha1.ReasonContinued, s.recreate(continuesLatest))
-	s.settled()
-	s.holds("key", "second")
-
-	last := s.cluster()
-	s.delete(last)
-	s.gone(last)
-	retire(s.namespace + "/demo")
-	s.create(s.demo(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup = &v1alpha1.BackupSpec{Store: store} }))
-	s.says("DataContinued", v1alpha1.ReasonNoEarlierData)
-	s.settled()
-}
 
 func TestBackupDeletion_KeepsDataUntilThePluginDeletesIt(t *testing.T) {
 	t.Parallel()

@@ -117,7 +117,7 @@ func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
 	} {
 		for _, p := range chartProtections {
 			t.Run(name+" with "+p.name, func(t *testing.T) {
-				if _, err := os.Stat(filepath.Join(root, "build/bin", way.helm)); err != nil {
+				if _, err := os.Stat(filepath.Join(root, "build", "bin", way.helm)); err != nil {
 					t.Skip("needs Helm 3, which hack/test.sh installs where there is micromamba")
 				}
 				r, refusal := newRelease(t, "fullnameOverride=demo"), p.refusal

@@ -65,7 +65,8 @@ func listCommand(access *cli.Access) *cobra.Command {
 				found = slices.DeleteFunc(found, func(f task.Found) bool { return f.Backup == nil && f.Archive == nil && f.Cluster == nil })
 				return format.Print(out, withTotal(found))
 			}
-			return cmp.Or(printFound(out, withTotal(found)), printUnmatched(ctx, k, out, listing{found, settings.Spec.Store, from.Cluster, prefix, began}), printObsolete(out, found))
+			listed := listing{found, settings.Spec.Store, from.Cluster, prefix, began}
+			return cmp.Or(printFound(out, withTotal(found)), printUnmatched(ctx, k, out, listed), printObsolete(out, found))
 		},
 	}
 	from.AddFlags(command)

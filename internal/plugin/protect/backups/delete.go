@@ -89,6 +89,8 @@ func (d *deletion) parse(command *cobra.Command, args []string, age string) (err
 		return fmt.Errorf("%q is not NAMESPACE/NAME or NAMESPACE/NAME/UID: name backups without directories and --older-than", d.backups[0])
 	case len(args) == 0 && (!byAge || d.from.Cluster == ""):
 		return errors.New("name backups or directories, or pass --older-than with --cluster")
+	case strings.Contains(age, "M"):
+		return fmt.Errorf("--older-than %q is ambiguous: write months as days, such as 180d, and minutes with m", age)
 	case byAge:
 		d.before, err = source.ParseTime("older-than", age, time.Now())
 	}

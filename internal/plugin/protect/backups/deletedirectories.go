@@ -73,11 +73,25 @@ func (d *deletion) selectInDirectories(ctx context.Context, u *storeUsers) (err 
 		}
 		d.noteOtherStore(lineage.Find(all, c.Cluster))
 	}
-	if err := u.checkDirectories(d.found, d.clusters); err != nil {
+	if err := cmp.Or(u.checkDirectories(d.found, d.clusters), d.checkNames()); err != nil {
 		return err
 	}
 	d.targets, err = u.targets(ctx, paths)
 	return err
+}
+
+// checkNames refuses a recently written cluster that only its name selects, among others. After a move to another Kubernetes cluster, that is the successor.
+func (d *deletion) checkNames() error {
+	var described []string
+	ambiguous := false
+	for _, c := range d.clusters {
+		described = append(described, fmt.Sprintf("\n  %s, last written at %s", c.Path(), human.Time(c.Modified)))
+		ambiguous = ambiguous || time.Since(c.Modified) < recentWrite && !slices.Contains(d.directories, c.Path())
+	}
+	if !ambiguous || len(d.clusters) == 1 {
+		return nil
+	}
+	return errors.New("several clusters have this name, and one may still be running elsewhere: pass the directories to delete" + strings.Join(described, ""))
 }
 
 func (d *deletion) selects(location string) bool {
@@ -101,6 +115,7 @@ func (d *deletion) noteOtherStore(c *lineage.Cluster) {
 
 // selectOld selects the backups from before a time. It skips the bases of archives, and names the others that stay.
 func (d *deletion) selectOld(ctx context.Context, u *storeUsers) {
+	d.notes = append(d.notes, "--older-than selects the backups from before "+human.Time(d.before))
 	kept := map[string]string{}
 	for _, c := range lineage.Clusters(d.found) {
 		kept[c.Backup.Path] = "a recovery of its cluster uses it"

@@ -70,23 +70,26 @@ func TestBackupsDelete_RetiresOnlyWhatNoRecoveryNeeds(t *testing.T) {
 		arguments, says string
 		deleted         []string
 	}{
-		"a deleted cluster":           {one, nil, "default/db/a -y", "Deleted all of default/db/a: 2 KiB", []string{"a"}},
-		"all with a name":             {three, nil, "default/db -y", "Deleted all of default/db/c", []string{"a", "b", "c"}},
-		"a predecessor":               {two, presentCluster("b", "b"), "default/db/a -y", "Deleted default/db/a/nightly", []string{"a"}},
-		"dismissed data":              {append(store{dismissal}, one...), presentCluster("new", ""), "default/db/a -y", "Deleted", []string{"a"}},
-		"with a secondary store":      {copied, nil, "default/db/a -y", `other store stay`, []string{"a"}},
-		"written recently":            {recent, nil, "default/db/a", "may still be running", nil},
-		"without a confirmation":      {one, nil, "default/db/a", "pass --yes", nil},
-		"a dry run":                   {one, nil, "default/db/a --dry-run -o json", `"size": 2048`, nil},
-		"again":                       {two, nil, "default/db/gone -y", "Nothing to delete", nil},
-		"another namespace":           {one, nil, "prod/db/a -y", "belongs to namespace prod", nil},
-		"a cluster that exists":       {two, presentCluster("b", "b"), "default/db -y", "EtcdCluster db exists", nil},
-		"offered to a waiting one":    {one, presentCluster("new", ""), "default/db/a -y", "--dismiss a", nil},
-		"the only backup of its PVCs": {one, presentCluster("new", "a"), "default/db/a -y", "has no backup of its own", nil},
-		"the data of a successor":     {borrowed, nil, "default/db/a -y", "a recovery of default/db/b needs this data", nil},
-		"the latest of two":           {two, nil, "default/db/b -y", "would then find the older data of default/db/a", nil},
-		"the middle of a chain":       {three, nil, "default/db/b -y", "would then find the older data of default/db/a", nil},
-		"a base of an archive":        {one, nil, "default/db/a/" + baseName, "can then no longer be restored", nil},
+		"a deleted cluster":              {one, nil, "default/db/a -y", "Deleted all of default/db/a: 2 KiB", []string{"a"}},
+		"all with a name":                {three, nil, "default/db -y", "Deleted all of default/db/c", []string{"a", "b", "c"}},
+		"a predecessor":                  {two, presentCluster("b", "b"), "default/db/a -y", "Deleted default/db/a/nightly", []string{"a"}},
+		"dismissed data":                 {append(store{dismissal}, one...), presentCluster("new", ""), "default/db/a -y", "Deleted", []string{"a"}},
+		"with a secondary store":         {copied, nil, "default/db/a -y", `other store stay`, []string{"a"}},
+		"written recently":               {recent, nil, "default/db/a --dry-run", "may still be running", nil},
+		"a name with a recent successor": {append(store{recent[0]}, two...), nil, "default/db -y", "pass the directories", nil},
+		"an age in months":               {one, nil, "default/db --older-than 6M -y", "is ambiguous", nil},
+		"without a confirmation":         {one, nil, "default/db/a", "pass --yes", nil},
+		"a dry run":                      {one, nil, "default/db/a --dry-run -o json", `"size": 2048`, nil},
+		"again":                          {two, nil, "default/db/gone -y", "Nothing to delete", nil},
+		"another namespace":              {one, nil, "prod/db/a -y", "belongs to namespace prod", nil},
+		"a cluster that exists":          {two, presentCluster("b", "b"), "default/db -y", "EtcdCluster db exists", nil},
+		"offered to a waiting one":       {one, presentCluster("new", ""), "default/db/a -y", "--dismiss a", nil},
+		"the only backup of its PVCs":    {one, presentCluster("new", "a"), "default/db/a -y", "has no backup of its own", nil},
+		"the data of a successor":        {borrowed, nil, "default/db/a -y", "a recovery of default/db/b needs this data", nil},
+		"the latest of two":              {two, nil, "default/db/b -y", "would then find the older data of default/db/a", nil},
+		"the middle of a chain":          {three, nil, "default/db/b -y", "would then find the older data of default/db/a", nil},
+		"a base of an archive":           {one, nil, "default/db/a/" + baseName + " --dry-run", "can then no longer be restored", nil},
+		"a base without a confirmation":  {one, nil, "default/db/a/" + baseName, "pass --yes", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var deleted []string
@@ -95,7 +98,7 @@ func TestBackupsDelete_RetiresOnlyWhatNoRecoveryNeeds(t *testing.T) {
 				objects = append(objects, c.existing)
 			}
 			output, err := run(t, clientWithStore(t, c.store, &deleted, objects...), "backups delete --image agent "+c.arguments+" --store "+plugintest.SavedAs(t, "s3: {bucket: b}", false))
-			succeeds := c.deleted != nil || name == "a dry run" || name == "again"
+			succeeds := c.deleted != nil || strings.Contains(c.arguments, "--dry-run") || name == "again"
 			if said := fmt.Sprint(output, err); !strings.Contains(said, c.says) || !slices.Equal(deleted, c.deleted) || (err == nil) != succeeds {
 				t.Errorf("deleted %v, want %v and %q: %s", deleted, c.deleted, c.says, said)
 			}
@@ -113,8 +116,9 @@ func TestBackupsDelete_SelectsByAge(t *testing.T) {
 		b.Status.Path, b.Annotations = content[2].Backup.Path, map[string]string{v1alpha1.AnnotationKeep: "true"}
 	})
 	k := clientWithStore(t, content, nil, presentCluster("a", "a"), kept)
-	output, err := run(t, k, "backups delete --cluster db --older-than 30d --image agent --dry-run")
+	output, err := run(t, k, "backups delete --cluster db --older-than 2026-04-01T00:00:00Z --image agent --dry-run")
 	const want = `Would delete default/db/a/old
+--older-than selects the backups from before 2026-04-01T00:00:00Z
 Keeping default/db/a/kept: EtcdBackup kept has the annotation etcd.etcd.io/keep
 Keeping default/db/a/latest: a recovery of its cluster uses it
 Dry run; nothing was deleted
@@ -122,7 +126,7 @@ Dry run; nothing was deleted
 	if err != nil || output != want {
 		t.Errorf("got %s%v", output, err)
 	}
-	if output, err := run(t, k, "backups delete --cluster db --older-than 2000w --image agent"); err != nil || output != "Nothing to delete\n" {
+	if output, err := run(t, k, "backups delete --cluster db --older-than 2000w --image agent"); err != nil || !strings.HasSuffix(output, "Nothing to delete\n") {
 		t.Errorf("got %s%v", output, err)
 	}
 }

@@ -26,7 +26,7 @@ func TestAnswer_EscapesWhatATerminalWouldInterpret(t *testing.T) {
 		}
 	}
 	encoded, err := json.Marshal(result.Document(task.Query{Kind: task.Diff, Values: true}))
-	var document pastDocument
+	var document Document
 	if err == nil {
 		err = json.Unmarshal(encoded, &document)
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// pastDocument is the answer to a query for programs.
-type pastDocument struct {
+// Document is the answer to a query for programs.
+type Document struct {
 	From  task.Point `json:"from,omitzero"`
 	To    task.Point `json:"to,omitzero"`
 	Notes []string   `json:"notes"`
@@ -46,8 +46,8 @@ type pastItem struct {
 }
 
 // Document returns what --output prints.
-func (a Answer) Document(query task.Query) pastDocument {
-	document := pastDocument{From: query.From, To: query.To, Notes: append([]string{}, a.Notes...), Gaps: a.gaps, Items: []pastItem{}, Bursts: a.bursts}
+func (a Answer) Document(query task.Query) Document {
+	document := Document{From: query.From, To: query.To, Notes: append([]string{}, a.Notes...), Gaps: a.gaps, Items: []pastItem{}, Bursts: a.bursts}
 	for _, c := range a.Changes {
 		item := pastItem{Change: c.Kind, Size: c.Size, Revision: c.Revision, Time: c.Time, After: c.After, Before: c.Before, Manager: c.Manager}
 		item.Key, item.KeyBase64 = textOrBytes(c.Key)
