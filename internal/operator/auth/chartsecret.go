@@ -154,11 +154,12 @@ func writeChartSecrets(ctx context.Context, w *kube.Writer, c resources.Cluster,
 	return disown(ctx, w, root) // After a rollback, the earlier password must replace this one, which a generated one would not.
 }
 
-// disown removes the operator from the field managers of a Secret that it has just written.
+// disown removes the operator from the field managers of the data in a Secret that it has just written.
 func disown(ctx context.Context, w *kube.Writer, secret *corev1.Secret) error {
 	for i := range secret.ManagedFields {
 		if secret.ManagedFields[i].Manager == naming.FieldManager {
-			secret.ManagedFields[i].FieldsV1 = metav1.NewFieldsV1("{}")
+			// The API server stops recording the managers of an object that has none.
+			secret.ManagedFields[i].FieldsV1 = metav1.NewFieldsV1(`{"f:type":{}}`)
 		}
 	}
 	return w.Patch(ctx, secret, secret)
