@@ -173,7 +173,7 @@ func (c *Cluster) Problem() string {
 		return "the store has only data that a restore has replaced"
 	case c.Unusable.Problem != "" && !c.Unusable.Modified.Before(c.Time()):
 		return c.Unusable.Problem
-	case c.Archive != nil && !c.Restorable():
+	case c.Archive != nil && !c.Restorable(), slices.ContainsFunc(c.archives, c.isNewerWithoutBase):
 		return "its archive has no usable base backup"
 	case c.Replaced:
 		return "the cluster had data, but this store has no backup of it; check whether spec.backup.store was changed"
@@ -181,6 +181,11 @@ func (c *Cluster) Problem() string {
 		return fmt.Sprintf("its archive has a gap after revision %d", c.Archive.Last)
 	}
 	return ""
+}
+
+// isNewerWithoutBase reports whether an archive has newer data than a recovery would use. Its base backup had its cluster ID.
+func (c *Cluster) isNewerWithoutBase(a task.FoundArchive) bool {
+	return a.ClusterID == "" && a.Until.After(c.Time())
 }
 
 // Empty reports whether it has never stored a key, like a cluster that was created by accident.

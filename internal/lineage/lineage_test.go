@@ -94,6 +94,7 @@ func TestHeads(t *testing.T) {
 		"dismissed":                        {store{a, dismissed("b", "a")}, "", "a@10"},
 		"dismissed by each other":          {store{a, b, dismissed("b", "a"), dismissed("a", "b")}, "", "b@900"},
 		"an archive without a base":        {store{archive}, "", "a@12!"},
+		"an older backup and no base":      {store{a, archive, {Timeline: &task.Timeline{Of: cluster("a"), Origin: task.Origin{ClusterIDs: []string{"1"}}}}}, "", "a@10!"},
 		"an unreadable backup":             {store{a, later(func(b *task.FoundBackup) { b.Problem = "denied" })}, "", "a@10!"},
 		"a later import":                   {store{a, later(func(b *task.FoundBackup) { b.Imported = true })}, "", "a@10"},
 		"a rollback":                       {store{a, later(func(b *task.FoundBackup) { b.Path += "-discarded-0123456789ab" })}, "", "a@10"},

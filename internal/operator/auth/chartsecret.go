@@ -21,7 +21,7 @@ const (
 	chartGeneratedAnnotation = "etcd-cluster/generated"
 	// chartPasswordKey has the password in the chart's Secret. In <cluster>-root it has the last one that both had, which shows the side that changed.
 	chartPasswordKey = "etcd-root-password" //nolint:gosec // It is a name.
-	// givenKey in <cluster>-root has the password from the values. The earlier one stays beside it, for a rollback.
+	// givenKey in <cluster>-root has the password from the values. The earlier one is kept for a rollback.
 	givenKey = "from-values"
 	// provisionalPrefix marks a password that Helm has generated for a cluster that may get existing data.
 	provisionalPrefix = "provisional-"
@@ -31,6 +31,14 @@ const (
 func HasChartSecret(c resources.Cluster) bool {
 	root := c.Names().RootPassword()
 	return root.Key == chartPasswordKey && root.Name == c.Annotations[naming.AnnotationChartSecret]
+}
+
+// currentKey returns the key of the password in one of the operator's own Secrets. Only a rollback of the chart returns to the one before givenKey.
+func currentKey(c resources.Cluster, secret *corev1.Secret) string {
+	if valueOf(secret, givenKey) != "" && c.Annotations[naming.AnnotationChartSecret] == "" {
+		return givenKey
+	}
+	return KeyPassword
 }
 
 // chartSecrets are the two Secrets. Each is nil if it does not exist, and root also if it belongs to another object.
@@ -71,6 +79,8 @@ func (s chartSecrets) wanted(c resources.Cluster) (password string, due bool) {
 		return inChart, last != inChart || AuthSecretDue(c, s.root)
 	case inRoot == "", given == inChart:
 		return inChart, true
+	case given != "" && isEdited(s.root, givenKey) && !isEdited(s.chart, chartPasswordKey):
+		return given, true // A saved Secret has been applied.
 	case inChart == last, last != "" && isEdited(s.root, KeyPassword) && !isEdited(s.chart, chartPasswordKey):
 		return inRoot, true // The user's change also outlasts a rollback to a revision with the earlier password.
 	}

@@ -36,8 +36,8 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	case !AuthSecretDue(c, before):
 		return &kube.StaleError{What: "Secret " + step.Name + " is already up to date"}
 	}
-	password := Password(before)
-	if password == "" {
+	password := valueOf(before, currentKey(c, before))
+	if !usable([]byte(password)) {
 		password = randomSecret()
 	}
 	return w.WriteSecret(ctx, AuthSecret(c, step.Name, password), before)

@@ -190,7 +190,7 @@ func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster,
 			a.OwnersDue = append(a.OwnersDue, name)
 		}
 	}
-	if a.addPassword(user, secret, KeyPassword) && user == state.RootUser && isGenerated(secret, KeyPassword) {
+	if a.addPassword(user, secret, currentKey(c, secret)) && user == state.RootUser && isGenerated(secret, KeyPassword) {
 		a.GeneratedRoot = name
 	}
 	return nil

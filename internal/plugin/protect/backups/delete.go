@@ -69,7 +69,7 @@ type deletion struct {
 	// targets and clusters are what is deleted.
 	targets  []deletionTarget
 	clusters []task.FoundCluster
-	// notes say what else the deletion means. breaksArchive reports that it takes a base backup from an archive that stays.
+	// notes describe what else the deletion means. breaksArchive reports that it takes a base backup from an archive that stays.
 	notes         []string
 	breaksArchive bool
 }

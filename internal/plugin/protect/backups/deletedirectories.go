@@ -86,9 +86,10 @@ func (d *deletion) checkNames() error {
 	ambiguous := false
 	for _, c := range d.clusters {
 		described = append(described, fmt.Sprintf("\n  %s, last written at %s", c.Path(), human.Time(c.Modified)))
-		ambiguous = ambiguous || time.Since(c.Modified) < recentWrite && !slices.Contains(d.directories, c.Path())
+		shared := slices.ContainsFunc(d.clusters, func(other task.FoundCluster) bool { return other.UID != c.UID && other.Name == c.Name })
+		ambiguous = ambiguous || shared && time.Since(c.Modified) < recentWrite && !slices.Contains(d.directories, c.Path())
 	}
-	if !ambiguous || len(d.clusters) == 1 {
+	if !ambiguous {
 		return nil
 	}
 	return errors.New("several clusters have this name, and one may still be running elsewhere: pass the directories to delete" + strings.Join(described, ""))
