@@ -42,6 +42,8 @@ func TestEveryKindOfChange(t *testing.T) {
 			// A revision of many keys, with some between that stay, or that it puts.
 			txn(clientv3.OpDelete("many-000", clientv3.WithRange("many-100")), clientv3.OpPut("many-100-x", "between"),
 				clientv3.OpDelete("many-101", clientv3.WithRange("many-290")), clientv3.OpPut("z", "1"))
+			// Keys that are deleted and put again.
+			txn(clientv3.OpPut("y", "1"), clientv3.OpDelete("many-290", clientv3.WithFromKey()), clientv3.OpPut("many-295", "again"), clientv3.OpPut("z", "2"))
 			lease, err := source.Grant(ctx, 1000)
 			if err != nil {
 				t.Fatal(err)

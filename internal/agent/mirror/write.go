@@ -141,29 +141,44 @@ func (m *Mirror) checkWritten(ctx context.Context, events []*mvccpb.Event) error
 func keyByKey(events []*mvccpb.Event) transaction {
 	var t transaction
 	twice := changedTwice(events)
-	for _, e := range events {
-		t.change(e, twice)
+	for len(events) > 0 {
+		events = events[t.change(events, twice):]
 	}
 	return t
 }
 
-// change adds one change, with its guard.
-func (t *transaction) change(e *mvccpb.Event, twice map[string]bool) {
-	key := string(e.Kv.Key)
+// change adds the first change with its guard, and returns how many events it reproduces.
+func (t *transaction) change(events []*mvccpb.Event, twice map[string]*mvccpb.Event) int {
+	e, key := events[0], string(events[0].Kv.Key)
+	if last := twice[key]; last != nil && e.Type == mvccpb.Event_DELETE && last.Type == mvccpb.Event_PUT {
+		return t.deleteFromKey(events)
+	}
 	op, guard := clientv3.OpDelete(key), clientv3.Compare(clientv3.Version(key), ">", 0)
 	if e.Type == mvccpb.Event_PUT {
 		op = clientv3.OpPut(key, string(e.Kv.Value), clientv3.WithLease(clientv3.LeaseID(e.Kv.Lease)))
 		guard = clientv3.Compare(clientv3.Version(key), "=", e.Kv.Version-1)
 	}
-	again := twice[key] && e.Type == mvccpb.Event_DELETE
-	if twice[key] {
+	if twice[key] != nil {
 		// Only in transactions of its own, within this one, may etcd change a key again.
 		op = clientv3.OpTxn(nil, []clientv3.Op{op}, nil)
 	}
-	if !again {
+	if twice[key] != e {
 		t.guards = append(t.guards, guard)
 	}
 	t.add(op, -1, 2*len(key)+len(e.Kv.Value))
+	return 1
+}
+
+// deleteFromKey adds the deletion of a key that the revision puts again, and returns how many events it reproduces.
+// etcd allows that only for a range without an end, so the source has also deleted all later keys.
+func (t *transaction) deleteFromKey(events []*mvccpb.Event) int {
+	key, n := string(events[0].Kv.Key), 1
+	for n < len(events) && events[n].Type == mvccpb.Event_DELETE && bytes.Compare(events[n-1].Kv.Key, events[n].Kv.Key) < 0 {
+		n++
+	}
+	t.guards = append(t.guards, clientv3.Compare(clientv3.Version(key), ">", 0), clientv3.Compare(clientv3.ModRevision(key), "<", events[0].Kv.ModRevision))
+	t.add(clientv3.OpDelete(key, clientv3.WithFromKey()), int64(n), 3*len(key))
+	return n
 }
 
 func (t *transaction) add(op clientv3.Op, deletes int64, size int) {
@@ -173,14 +188,13 @@ func (t *transaction) add(op clientv3.Op, deletes int64, size int) {
 // overhead is about what an operation and its guard have around their keys and values, in bytes.
 const overhead = 40
 
-// changedTwice are the keys that a revision first puts and then deletes: etcd does that for transactions in transactions. The other
-// way round, and more than that, it refuses.
-func changedTwice(events []*mvccpb.Event) map[string]bool {
-	seen, twice := make(map[string]bool, len(events)), map[string]bool{}
+// changedTwice returns the second event of each key that a revision both puts and deletes.
+func changedTwice(events []*mvccpb.Event) map[string]*mvccpb.Event {
+	seen, twice := make(map[string]bool, len(events)), map[string]*mvccpb.Event{}
 	for _, e := range events {
 		key := string(e.Kv.Key)
 		if seen[key] {
-			twice[key] = true
+			twice[key] = e
 		}
 		seen[key] = true
 	}
@@ -207,7 +221,7 @@ func (m *Mirror) withRangeDeletes(ctx context.Context, events []*mvccpb.Event) (
 			return transaction{}, err
 		}
 		if n < 2 {
-			t.change(events[0], twice)
+			n = t.change(events, twice)
 		} else {
 			first, end := string(events[0].Kv.Key), string(events[n-1].Kv.Key)+"\x00"
 			t.guards = append(t.guards, clientv3.Compare(clientv3.Version(first), ">", 0).WithRange(end))
@@ -220,8 +234,8 @@ func (m *Mirror) withRangeDeletes(ctx context.Context, events []*mvccpb.Event) (
 
 // ascending is how many of the first events delete keys in their order, with none between the first and the last that is put. It is at
 // least one.
-func ascending(events []*mvccpb.Event, puts []string, twice map[string]bool) int {
-	single := func(e *mvccpb.Event) bool { return e.Type == mvccpb.Event_DELETE && !twice[string(e.Kv.Key)] }
+func ascending(events []*mvccpb.Event, puts []string, twice map[string]*mvccpb.Event) int {
+	single := func(e *mvccpb.Event) bool { return e.Type == mvccpb.Event_DELETE && twice[string(e.Kv.Key)] == nil }
 	if !single(events[0]) {
 		return 1
 	}
