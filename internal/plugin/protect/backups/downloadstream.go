@@ -49,7 +49,7 @@ func receiveSnapshot(output io.Reader, to, progress io.Writer) (task.Download, e
 			meter.report("Replaying the archive", reply.Progress.Read, reply.Progress.Total)
 		case reply.Snapshot != nil:
 			fmt.Fprintf(progress, "Downloading revision %d: %s\n", reply.Snapshot.Revision, human.Size(reply.Snapshot.Size))
-			err := unpackSnapshot(io.LimitReader(stream, cmp.Or(reply.MaxBytes, math.MaxInt64)), to, reply.Snapshot, meter)
+			err := unpackSnapshot(&io.LimitedReader{R: stream, N: cmp.Or(reply.MaxBytes, math.MaxInt64)}, to, reply.Snapshot, meter)
 			return *reply.Snapshot, err
 		}
 	}
@@ -57,7 +57,7 @@ func receiveSnapshot(output io.Reader, to, progress io.Writer) (task.Download, e
 
 // unpackSnapshot verifies the snapshot and sets its SHA256. It writes etcd's trailing checksum only after that, so
 // etcdutl rejects whatever a failed download has written to standard output.
-func unpackSnapshot(compressed io.Reader, to io.Writer, snapshot *task.Download, meter *downloadMeter) error {
+func unpackSnapshot(compressed *io.LimitedReader, to io.Writer, snapshot *task.Download, meter *downloadMeter) error {
 	plain, err := zstd.NewReader(compressed, zstd.WithDecoderConcurrency(2), zstd.WithDecoderMaxWindow(maxZstdWindow),
 		zstd.IgnoreChecksum(true)) // SHA-256 covers the same bytes.
 	if err != nil {
@@ -65,8 +65,8 @@ func unpackSnapshot(compressed io.Reader, to io.Writer, snapshot *task.Download,
 	}
 	defer func() { go plain.Close() }() // Close waits for a pending read, which ends only after the agent has exited.
 	invalid := func(err error) error {
-		// The agent reports a backup that is too short itself.
-		if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
+		// The agent reports a backup that is too short itself. If all bytes have arrived, they are corrupt.
+		if (errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF)) && compressed.N > 0 {
 			return agentpod.Incomplete(err)
 		}
 		return fmt.Errorf("the snapshot from %s is corrupt: %w; retry, or choose another backup", snapshot.Backup, err)
