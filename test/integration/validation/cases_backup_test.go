@@ -21,7 +21,7 @@ var backupRefusals = []refusal{
 	{name: "no store", spec: "backup: {}", want: []string{"spec.backup.store", "Required"}},
 	{name: "an empty store", spec: "backup: {store: {}}", want: []string{"spec.backup.store", "exactly one of"}},
 	{name: "two stores", spec: "backup: {store: {volume: {claimName: a}, s3: {bucket: etcd}}}", want: []string{"spec.backup.store", "exactly one of"}},
-	{name: "a bucket in capitals", spec: "backup: {store: {s3: {bucket: Etcd}}}", want: []string{"spec.backup.store.s3.bucket", "Etcd"}},
+	{name: "a bucket with a space", spec: "backup: {store: {s3: {bucket: my etcd}}}", want: []string{"spec.backup.store.s3.bucket", "my etcd"}},
 	{name: "a bucket with a path", spec: "backup: {store: {s3: {bucket: etcd/prod}}}", want: []string{"spec.backup.store.s3.bucket"}},
 	{name: "no bucket", spec: "backup: {store: {s3: {prefix: a}}}", want: []string{"spec.backup.store.s3.bucket", "Required"}},
 	{name: "an endpoint without a scheme", spec: s3("endpoint: 's3.example.com:9000'"), want: []string{"spec.backup.store.s3.endpoint", "URL of a server"}},
