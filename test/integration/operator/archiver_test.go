@@ -241,7 +241,7 @@ func TestArchiverAfterARestore(t *testing.T) {
 	s.restoreIs("undo", "Completed")
 	s.settled()
 	s.archives()
-	s.says("Archived", "ArchiveHasGap", "diverged")
+	s.says("Archived", "ArchiveHasGap", "a restore or a rollback has replaced")
 	s.tells("ArchiveHasGap")
 	s.put("another", "life")
 	now := s.archived(from, c, s.revision())
