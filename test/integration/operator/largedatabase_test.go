@@ -56,12 +56,23 @@ func TestLargeDatabase_FindsWrongDataAfterARestart(t *testing.T) {
 			s.expectSamePods(before)
 
 			victim := s.follower()
+			deleted := time.Now()
 			s.delete(before[victim+"-0"])
 			s.eventually("the pod is recreated", patience, func() error {
 				if pod := s.pods()[victim+"-0"]; pod == nil || pod.UID == before[pod.Name].UID {
 					return errors.New("there is no new pod")
 				}
 				return s.readLocally(victim, "marker", "value-that-is-right")
+			})
+			// Killing the member would fail the comparison that follows this restart, and the next one would wait for ten minutes.
+			s.eventually("the members have been compared", patience, func() error {
+				// The status has whole seconds, so the next restart must be in a later one.
+				check := s.cluster().Status.DataCheck
+				if check == nil || check.ComparedAt == nil || check.ComparedAt.Time.Before(deleted.Truncate(time.Second)) ||
+					time.Since(check.ComparedAt.Time) < time.Second {
+					return fmt.Errorf("the last comparison is %+v", check)
+				}
+				return nil
 			})
 			test.damage(s, victim)
 			s.replaced(victim)
