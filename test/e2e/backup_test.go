@@ -271,7 +271,8 @@ func (b backups) plugin(store *v1alpha1.BackupStore, args ...string) string {
 // lists has the plugin list what is in a store, which has to be one backup, and known as something.
 func (b backups) lists(store *v1alpha1.BackupStore, path, known string) {
 	GinkgoHelper()
-	lines := strings.Split(strings.TrimSpace(b.plugin(store, "list --prefix", filepath.Dir(path), live.ImageFlag(), "2>/dev/null")), "\n")
+	table, _, _ := strings.Cut(b.plugin(store, "list --prefix", filepath.Dir(path), live.ImageFlag(), "2>/dev/null"), "\n\nCLUSTER ")
+	lines := strings.Split(strings.TrimSpace(table), "\n")
 	Expect(lines).To(HaveLen(2), "a headline and one backup are wanted")
 	Expect(strings.TrimSpace(lines[1])).To(And(HavePrefix(path+" "), HaveSuffix(" "+known)))
 	b.Eventually("the agent that has listed is removed", patience, func(ctx context.Context) error {
