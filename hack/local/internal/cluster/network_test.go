@@ -56,8 +56,8 @@ func TestPodsReachThoseOfOtherNodes(t *testing.T) {
 		for _, f := range c.families() {
 			t.Logf("%s: from %s to %s", name, here.address(f), there.podSubnet(f))
 			address := podOf(t, there, f)
-			reaches := func() error {
-				ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+			reaches := func(timeout time.Duration) error {
+				ctx, cancel := context.WithTimeout(t.Context(), timeout)
 				defer cancel()
 				connection, err := netns.Dial(ctx, here.namespace(), "tcp", address)
 				if err != nil {
@@ -65,19 +65,20 @@ func TestPodsReachThoseOfOtherNodes(t *testing.T) {
 				}
 				return connection.Close()
 			}
-			if err := reaches(); err != nil {
+			// A link that has just come up can drop the first neighbor solicitation, which Linux repeats after a second.
+			if err := reaches(5 * time.Second); err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
 			if err := c.setWays(there, false); err != nil {
 				t.Fatal(err)
 			}
-			if reaches() == nil {
+			if reaches(300*time.Millisecond) == nil {
 				t.Errorf("%s: %s is reached although its node is isolated", name, address)
 			}
 			if err := c.setWays(there, true); err != nil {
 				t.Fatal(err)
 			}
-			if err := reaches(); err != nil {
+			if err := reaches(5 * time.Second); err != nil {
 				t.Errorf("%s, after the node was connected again: %v", name, err)
 			}
 		}
@@ -118,7 +119,7 @@ func podOf(t *testing.T, n node, f family) string {
 	}
 	pod := subnet.IP
 	pod[len(pod)-1] = 5
-	if err := ip(n.namespace(), []string{fmt.Sprintf("address add %s dev lo", pod)}); err != nil {
+	if err := ip(n.namespace(), []string{fmt.Sprintf("address add %s dev lo%s", pod, f.ready)}); err != nil {
 		t.Fatal(err)
 	}
 	var listener net.Listener
