@@ -2,14 +2,17 @@ package etcd
 
 import (
 	"context"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/authpb"
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
+	"golang.org/x/crypto/bcrypt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
@@ -247,7 +250,27 @@ func addUser(ctx context.Context, c *clientv3.Client, step state.AuthStep, passw
 	default:
 		_, err = c.UserAdd(ctx, step.User, password)
 	}
+	if err == nil && step.FastHash { // etcd accepts a hash only for an existing user.
+		err = changePassword(ctx, c, step, password)
+	}
 	return err
+}
+
+// changePassword lets etcd hash a password, or sends a hash of the lowest cost. After any change of users, etcd's Go
+// client logs in once for each request in flight, and slow hashes can make those logins outlast their deadlines.
+func changePassword(ctx context.Context, c *clientv3.Client, step state.AuthStep, password string) error {
+	if !step.FastHash {
+		_, err := c.UserChangePassword(ctx, step.User, password)
+		return err
+	}
+	hash, err := bcrypt.GenerateFromPassword([]byte(password), bcrypt.MinCost)
+	if err != nil {
+		return fmt.Errorf("hashing the password of user %s: %w", step.User, err)
+	}
+	_, err = clientv3.RetryAuthClient(c).UserChangePassword(ctx, &etcdserverpb.AuthUserChangePasswordRequest{
+		Name: step.User, HashedPassword: base64.StdEncoding.EncodeToString(hash),
+	})
+	return clientv3.ContextError(ctx, err)
 }
 
 // setPassword changes a password, and makes the user again if etcd still does not take it: one that was made without a password
@@ -256,7 +279,7 @@ func setPassword(ctx context.Context, c *clientv3.Client, step state.AuthStep, p
 	if password == "" {
 		return fmt.Errorf("the password of user %s is unknown", step.User)
 	}
-	if _, err := c.UserChangePassword(ctx, step.User, password); err != nil {
+	if err := changePassword(ctx, c, step, password); err != nil {
 		return err
 	}
 	if _, err := c.Authenticate(ctx, step.User, password); !errorContains(err, loginFailedText) {

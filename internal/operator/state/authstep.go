@@ -15,6 +15,8 @@ type AuthStep struct {
 	Roles      []string
 	Permission Permission
 	Login      v1alpha1.AuthLogin
+	// FastHash stores the password with the lowest bcrypt cost.
+	FastHash bool
 }
 
 // AuthChange is what is changed.
