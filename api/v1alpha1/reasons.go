@@ -103,6 +103,9 @@ const (
 	ReasonDefragmented = "Defragmented"
 	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/reference/members.md#revoked-tokens.
 	ReasonTokensRevoked = "TokensRevoked"
+	// Event only: a Secret's copy of the root password differed from its source, and is replaced. The message names the
+	// source, where you can change the password.
+	ReasonRootPasswordCopied = "RootPasswordCopied"
 	// Event only: pods have started with a client certificate that may expire within two weeks, or whose CA is being rotated.
 	// Restart the ones that do not reload it.
 	ReasonClientCertificateOutdated = "ClientCertificateOutdated"

@@ -63,6 +63,10 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- include "etcd-cluster.reject" (list $root $edit (printf "EtcdCluster %s allows more access than these values. The edit restricts it, which may lock clients out.\n- %s"
   (include "etcd-cluster.name" $root) (join "\n- " .))) }}
 {{- end }}
+{{- $policy := dig "security" "networkPolicy" dict $values.spec | default dict }}
+{{- if and (pick $policy "clients" "metrics") (not ($spec.security.networkPolicy).mode) }}
+{{- fail (printf "%[1]sspec.security.networkPolicy lists sources, but has no mode: set %[1]sspec.security.networkPolicy.mode to Enabled, or to Disabled to allow all sources" $prefix) }}
+{{- end }}
 {{- $client := ($values.spec.services).client | default dict }}
 {{- if and $values.service.loadBalancerSourceRanges $client.loadBalancerSourceRanges
   (include "etcd-cluster.hasOtherRanges" (list $client.loadBalancerSourceRanges $values.service.loadBalancerSourceRanges)) }}
@@ -72,7 +76,7 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{- if ne (dig "services" "client" "name" (print $values.existingCluster "-client") $spec) (include "etcd-cluster.fullname" $root) }}
 {{- include "etcd-cluster.checkMigratedService" $root }}
 {{- end }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $values.existingCluster }}
+{{- $live := include "etcd-cluster.live" $root | fromJson }}
 {{- if $live }}
 {{- include "etcd-cluster.checkTakeoverPassword" (list $root $live) }}
 {{- else if not (or $tls ((($values.spec.security).tls).client).mode (include "etcd-cluster.hasLookup" $root)) }}
@@ -116,7 +120,7 @@ the value spec is the user's decision. The arguments are the root context, the r
 {{/* Not empty if an earlier revision of this release has taken the existingCluster over. */}}
 {{- define "etcd-cluster.hasTakenOver" -}}
 {{- if and .Values.existingCluster (not .Release.IsInstall) }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace .Values.existingCluster }}
+{{- $live := include "etcd-cluster.live" . | fromJson }}
 {{- if or (dig "metadata" "annotations" "etcd-cluster/applied-values" "" $live) (lookup "v1" "ConfigMap" .Release.Namespace (print .Values.existingCluster "-chart-values")) }}true{{ end }}
 {{- end }}
 {{- end }}

@@ -5,7 +5,7 @@ the lists instead would change the releases that already set one. The arguments 
 {{- define "etcd-cluster.checkAliases" -}}
 {{- $root := first . }}
 {{- $name := include "etcd-cluster.name" $root }}
-{{- with and (hasKey ($root.Values.spec.services | default dict) "aliases") (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $name) }}
+{{- with and (hasKey ($root.Values.spec.services | default dict) "aliases") (include "etcd-cluster.live" $root | fromJson) }}
 {{- /* The aliases of the previous revision, by their keys in managedFields. Helm does not remove any others. */}}
 {{- $previous := dict }}
 {{- $takeover := dig "annotations" "etcd-cluster/takeover" "{}" .metadata | fromJson | default (dict "base" .spec "spec" .spec) }}

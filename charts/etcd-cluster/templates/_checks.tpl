@@ -10,7 +10,7 @@
 {{- $name := include "etcd-cluster.name" . }}
 {{- $namespace := .Release.Namespace }}
 {{- $manual := "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/main/docs/migration.md" }}
-{{- $cluster := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $namespace $name }}
+{{- $cluster := include "etcd-cluster.live" . | fromJson }}
 {{- $service := lookup "v1" "Service" $namespace $fullname }}
 {{- $owner := dig "metadata" "labels" "etcd.etcd.io/cluster" $name $service }}
 {{- $prefix := include "etcd-cluster.prefix" . }}

@@ -27,39 +27,10 @@ release may get this definition: it has to work for any chart.
 {{- if or .Values.auth.rbac.create .Values.auth.rbac.enabled }}true{{ end }}
 {{- end }}
 
-{{/*
-The Secret and key with the root password, as JSON. If the values name none, a cluster that Helm can read keeps the Secret that it has, and
-any other one gets the chart's Secret. A parent chart may pass a context that has only Values, Chart and Release.
-*/}}
-{{- define "etcd-cluster.rootSecret" -}}
-{{- $rbac := .Values.auth.rbac }}
-{{- $named := (((.Values.spec).security).auth).rootSecret | default dict }}
-{{- $secret := dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" }}
-{{- if $rbac.existingSecret }}
-{{- $name := toString $rbac.existingSecret }}
-{{- if contains "{{" $name }}{{ $name = tpl $name . }}{{ end }}
-{{- $secret = dict "name" $name "key" ($rbac.existingSecretPasswordKey | default $secret.key) }}
-{{- else if not $rbac.rootPassword }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) | dig "spec" "security" "auth" dict }}
-{{- $default := dict "name" (printf "%s-root" (include "etcd-cluster.name" .)) }}
-{{- if and $live.rootSecret (has $named.name (list nil $live.rootSecret.name)) }}{{ $secret = $live.rootSecret }}
-{{- else if or .Values.existingCluster $named.name (eq (toString $live.mode) "Enabled") }}{{ $secret = $default }}
-{{- end }}
-{{- end }}
-{{- mergeOverwrite $secret $named | toJson }}
-{{- end }}
-
-{{/* Not empty if the password in the chart's Secret is generated. */}}
-{{- define "etcd-cluster.generatesPassword" -}}
-{{- $rbac := .Values.auth.rbac }}
-{{- if and (include "etcd-cluster.auth" .) (not (or $rbac.existingSecret $rbac.rootPassword .Values.existingCluster))
-  (eq (include "etcd-cluster.rootSecret" .) (dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" | toJson)) }}true{{ end }}
-{{- end }}
-
-{{/* Not empty if the chart has a Secret with the root password. */}}
-{{- define "etcd-cluster.hasSecret" -}}
-{{- $rbac := .Values.auth.rbac }}
-{{- if or (include "etcd-cluster.generatesPassword" .) (and (include "etcd-cluster.auth" .) $rbac.rootPassword (not $rbac.existingSecret)) }}true{{ end }}
+{{/* The release's EtcdCluster as JSON. It is {} if that does not exist, or without lookup. A parent's context may lack Capabilities. */}}
+{{- define "etcd-cluster.live" -}}
+{{- if .Capabilities }}{{ include "etcd-cluster.checkOperator" . }}{{ end }}
+{{- lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" .Release.Namespace (include "etcd-cluster.name" .) | toJson }}
 {{- end }}
 
 {{/* The Services of Bitnami's chart that the EtcdCluster does not have anyway, as JSON. The arguments are the root context and the aliases to keep. */}}
@@ -113,4 +84,19 @@ any other one gets the chart's Secret. A parent chart may pass a context that ha
 {{- $values := pick .Values "commonLabels" }}
 {{- include "etcd-cluster.renderValue" (list . $values "commonLabels") }}
 {{- toYaml (merge $own (include "etcd-cluster.strings" $values.commonLabels | fromJson)) }}
+{{- end }}
+
+{{/* The field at a dotted path in a map, as JSON. It is empty only if the field is unset. */}}
+{{- define "etcd-cluster.fieldAt" -}}
+{{- $value := first . }}
+{{- range splitList "." (last .) }}{{ $value = pluck . (ternary $value dict (kindIs "map" $value)) | first }}{{ end }}
+{{- if not (kindIs "invalid" $value) }}{{ toJson $value }}{{ end }}
+{{- end }}
+
+{{/* The arguments are a map, a dotted path in it, and the value to set there. */}}
+{{- define "etcd-cluster.setField" -}}
+{{- $map := first . }}
+{{- $keys := splitList "." (index . 1) }}
+{{- range initial $keys }}{{ $map = get (set $map . (get $map . | default dict)) . }}{{ end }}
+{{- $_ := set $map (last $keys) (last .) }}
 {{- end }}

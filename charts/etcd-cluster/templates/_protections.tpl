@@ -1,105 +1,73 @@
 {{/*
-The API server rejects an update that omits a protection, and so it would reject a rollback to a revision from before that protection. With
-lookup, the chart therefore states each protection that is off, and itself rejects values that omit one which is on. The arguments are
-the dict with the spec and the annotations, and the root context.
+Fails if the values would end a protection of existing data without saying so under spec. It then lists the protections of this revision in
+an annotation. The next revision compares itself with that list, and the operator's admission policy lets a rollback omit what is on it.
+The arguments are the dict with the spec and the annotations, and the root context.
 */}}
-{{- define "etcd-cluster.stateProtections" -}}
+{{- define "etcd-cluster.checkProtections" -}}
 {{- $object := first . }}
 {{- $root := last . }}
-{{- if include "etcd-cluster.hasLookup" $root }}
-{{- $values := $root.Values }}
-{{- $name := include "etcd-cluster.name" $root }}
 {{- $prefix := include "etcd-cluster.prefix" $root }}
-{{- $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $name }}
-{{- $policy := list "security.networkPolicy.mode" "Enabled" }}
+{{- $live := include "etcd-cluster.live" $root | fromJson }}
+{{- $previous := dig "metadata" "annotations" "etcd-cluster/protections" "" $live | splitList " " }}
+{{- $recorded := include "etcd-cluster.recordedProtections" $root | fromJsonArray }}
+{{- $listed := list "checked" }}
 {{- $problems := list }}
-{{- /* Each entry has a field, its setting without the protection, and a field with the text that it must contain for the entry to apply. */}}
-{{- range list
-  (list "security.tls.client.mode" "Disabled" (list "security" "{"))
-  (list "security.networkPolicy.mode" "Disabled" (list "security" "{"))
-  (list "security.networkPolicy.clients" (list (dict "podSelector" dict)) $policy)
-  (list "security.networkPolicy.metrics" (list (dict "podSelector" dict)) $policy)
-  (list "backup.encryption" (dict "recipients" list) (list "backup" "{"))
-  (list "backup.store.s3.serverSideEncryption" "" (list "backup.store.s3" "{"))
-  (list "backup.secondary.store.s3.serverSideEncryption" "" (list "backup.secondary.store.s3" "{")) }}
-{{- $field := first . }}
-{{- $off := index . 1 }}
-{{- $when := last . }}
-{{- $isTLS := eq $field "security.tls.client.mode" }}
-{{- $omitted := not (or (include "etcd-cluster.fieldAt" (list $values.spec $field)) (and $isTLS (kindIs "bool" $values.auth.client.secureTransport))) }}
-{{- if and $omitted (contains (last $when) (include "etcd-cluster.fieldAt" (list $object.spec (first $when)))) }}
-{{- $offText := toJson $off | trimAll "{}" }}
-{{- $before := include "etcd-cluster.fieldAt" (list $live.spec $field) }}
-{{- $after := include "etcd-cluster.fieldAt" (list $object.spec $field) }}
-{{- $wasOn := and $before (not (contains $offText $before)) (contains (last $when) (include "etcd-cluster.fieldAt" (list $live.spec (first $when)))) }}
-{{- if and $after (not (contains $offText $after)) }}
-{{- else if and $wasOn (not $values.existingCluster) (include "etcd-cluster.isSetOutsideHelm" (list $live $field)) }}
-{{- include "etcd-cluster.setField" (list $object.spec $field (print "[" $before "]" | fromJsonArray | first)) }}
-{{- else if and $wasOn $isTLS }}
-{{- $problems = append $problems (printf "%sauth.client.secureTransport: set it to true, or to false to turn client TLS off" $prefix) }}
-{{- else if $wasOn }}
-{{- $problems = append $problems (printf "%sspec.%s: set it to %s, or to %s to end that protection" $prefix $field $before (toJson $off)) }}
-{{- else if $after }}
-{{- else if ne $field "backup.encryption" }}
-{{- include "etcd-cluster.setField" (list $object.spec $field $off) }}
-{{- else if or $before (not (include "etcd-cluster.hadEncryptedBackups" (list $root $live))) }}
-{{- /* The operator must not take this setting for the user's consent to store another cluster's encrypted data in plain text. */}}
-{{- include "etcd-cluster.setField" (list $object.spec $field $off) }}
-{{- $_ := set $object.annotations "etcd-cluster/encryption" "unset" }}
+{{- range $root.Files.Get "protections.yaml" | fromYamlArray }}
+{{- $state := include "etcd-cluster.protectionState" (list $object.spec .) }}
+{{- $isOn := and $live (eq (include "etcd-cluster.protectionState" (list $live.spec .)) "on") }}
+{{- $isOmitted := and (eq $state "off") (not (include "etcd-cluster.fieldAt" (list $root.Values.spec .field))) }}
+{{- $setting := include "etcd-cluster.fieldAt" (list $live.spec .field) }}
+{{- if eq $state "on" }}
+{{- $listed = append $listed .field }}
+{{- else if and $isOmitted (ternary (or .switch (has .field $previous)) (has .field $recorded) (not (empty $isOn))) }}
+{{- $keep := ternary (printf "%sspec.%s to %s" $prefix .field ($setting | default "its earlier value")) (printf "%s%s to true" $prefix .switch) (empty .switch) }}
+{{- $problems = append $problems (printf "Set %s to keep it, or set %sspec.%s to %s to end it" $keep $prefix .field (toJson .ends)) }}
+{{- else if and $isOmitted $isOn (include "etcd-cluster.mustKeep" (list $previous .field)) }}
+{{- include "etcd-cluster.setField" (list $object.spec .field (print "[" $setting "]" | fromJsonArray | first)) }}
+{{- $listed = append $listed (print "kept:" .field) }}
+{{- else if and $isOmitted (eq .field "backup.encryption") }}
+{{- /* Otherwise the operator would hold the backups after a rollback to this revision. */}}
+{{- $listed = append $listed "plainBackups" }}
 {{- end }}
-{{- end }}
-{{- end }}
-{{- $auth := dig "security" "auth" dict $object.spec }}
-{{- $secret := dig "spec" "security" "auth" "rootSecret" dict $live }}
-{{- $default := print $name "-root" }}
-{{- if ne (toString $auth.mode) "Enabled" }}
-{{- else if not (or $values.existingCluster $values.auth.rbac.existingSecret $values.auth.rbac.rootPassword (($values.spec.security).auth).rootSecret
-  (has $secret.name (list nil $default (include "etcd-cluster.fullname" $root))) (include "etcd-cluster.isSetOutsideHelm" (list $live "security.auth.rootSecret"))) }}
-{{- $problems = append $problems (printf "%[1]sauth.rbac.existingSecret: set it to %[2]s and %[1]sauth.rbac.existingSecretPasswordKey to %[3]s, or set another password"
-  $prefix $secret.name ($secret.key | default "password")) }}
-{{- else if $auth.rootSecret }}
-{{- else if and $secret (ne (dig "metadata" "annotations" "etcd-cluster/generated-secret" "" $live) $default) }}{{ $_ := set $auth "rootSecret" $secret }}
-{{- else }}
-{{- /* With the annotation, the operator still manages its default Secret. */}}
-{{- $_ := list (set $auth "rootSecret" (dict "name" $default)) (set $object.annotations "etcd-cluster/generated-secret" $default) }}
 {{- end }}
 {{- with $problems }}
-{{- fail (printf "these values omit a protection of EtcdCluster %s. Nothing was changed.\n- %s" $name (join "\n- " .)) }}
+{{- fail (printf "these values omit protections of EtcdCluster %s. Nothing was changed.\n- %s" (include "etcd-cluster.name" $root) (join "\n- " .)) }}
 {{- end }}
-{{- end }}
-{{- end }}
-
-{{/* The field at a dotted path in a map, as JSON. It is empty only if the field is unset. */}}
-{{- define "etcd-cluster.fieldAt" -}}
-{{- $value := first . }}
-{{- range splitList "." (last .) }}{{ $value = pluck . (ternary $value dict (kindIs "map" $value)) | first }}{{ end }}
-{{- if not (kindIs "invalid" $value) }}{{ toJson $value }}{{ end }}
+{{- $listed = append $listed (include "etcd-cluster.checkRootSecret" (list $object.spec $root $live $previous $recorded)) | compact }}
+{{- $_ := set $object.annotations "etcd-cluster/protections" (ternary "unchecked" (join " " $listed) (empty (include "etcd-cluster.hasLookup" $root))) }}
 {{- end }}
 
-{{/* The arguments are a map, a dotted path in it, and the value to set there. */}}
-{{- define "etcd-cluster.setField" -}}
-{{- $map := first . }}
-{{- $keys := splitList "." (index . 1) }}
-{{- range initial $keys }}{{ $map = get (set $map . (get $map . | default dict)) . }}{{ end }}
-{{- $_ := set $map (last $keys) (last .) }}
-{{- end }}
-
-{{/* Not empty if another field manager than Helm owns a field of a cluster's spec. The arguments are the cluster and the dotted path. */}}
-{{- define "etcd-cluster.isSetOutsideHelm" -}}
-{{- $path := print "f:spec.f:" (replace "." ".f:" (last .)) }}
-{{- range dig "metadata" "managedFields" list (first .) }}
-{{- if and (not (contains "helm" .manager)) (include "etcd-cluster.fieldAt" (list .fieldsV1 $path)) }}true{{ end }}
+{{/* "on" or "off" for a row of protections.yaml, or empty if it does not apply. The arguments are a spec and the row. */}}
+{{- define "etcd-cluster.protectionState" -}}
+{{- $row := last . }}
+{{- if or (not $row.within) (include "etcd-cluster.fieldAt" (list (first .) (first $row.within)) | regexMatch (last $row.within)) }}
+{{- $setting := include "etcd-cluster.fieldAt" (list (first .) $row.field) | default (toJson ($row.default | default $row.ends)) }}
+{{- ternary "off" "on" (contains (toJson $row.ends | trimAll "{}") $setting) }}
 {{- end }}
 {{- end }}
 
 {{/*
-Not empty if a cluster or its PVCs record encrypted backups. The operator then takes no backups until the user has set the encryption. The
-arguments are the root context and the cluster, which may not exist.
+Not empty if a revision must repeat a field that is not in its values, because the previous one may have it and Helm would remove it. That is
+so for a cluster that has no checked list yet, and from then on. The arguments are the previous list and the field.
 */}}
-{{- define "etcd-cluster.hadEncryptedBackups" -}}
-{{- if dig "status" "encryptsBackups" false (last .) }}true{{ end }}
-{{- $name := include "etcd-cluster.name" (first .) }}
-{{- range (lookup "v1" "PersistentVolumeClaim" (first .).Release.Namespace "").items }}
-{{- if and (eq (dig "labels" "etcd.etcd.io/cluster" "" .metadata) $name) (contains "encryptsBackups" (toJson .metadata.annotations)) }}true{{ end }}
+{{- define "etcd-cluster.mustKeep" -}}
+{{- if or (not (has "checked" (first .))) (has (print "kept:" (last .)) (first .)) }}true{{ end }}
 {{- end }}
+
+{{/* The protections that the data has and no EtcdCluster shows, as JSON. The operator records them on the PVCs and in the status. */}}
+{{- define "etcd-cluster.recordedProtections" -}}
+{{- $live := include "etcd-cluster.live" . | fromJson }}
+{{- /* The status lags behind a rollback that has ended the encryption. */}}
+{{- $isPlain := contains "plainBackups" (dig "metadata" "annotations" "etcd-cluster/protections" "" $live) }}
+{{- $records := list (dict "encryptsBackups" (and (not $isPlain) ($live.status).encryptsBackups)) }}
+{{- range and (not $live) (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items | default list }}
+{{- $annotations := .metadata.annotations | default dict }}
+{{- $isLeaving := or .metadata.deletionTimestamp .metadata.ownerReferences (get $annotations "etcd.etcd.io/removed") }}
+{{- if and (eq (dig "labels" "etcd.etcd.io/cluster" "" .metadata) (include "etcd-cluster.name" $)) (not $isLeaving) }}
+{{- $records = append $records (dig "etcd.etcd.io/record" "{}" $annotations | fromJson) }}
+{{- end }}
+{{- end }}
+{{- $fields := list }}
+{{- range $records }}{{ $fields = concat $fields (.protections | default list) (list (ternary "" "backup.encryption" (empty .encryptsBackups))) }}{{ end }}
+{{- toJson $fields }}
 {{- end }}

@@ -12,13 +12,14 @@ the takeover. The state is in an annotation of the cluster, so a failed upgrade 
 {{- $_ := list (unset $wanted.services "aliases") (unset $wanted.security.auth "rootSecret") }}
 {{- $_ := merge $object.annotations (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false") }}
 {{- $_ := set $object.annotations "etcd-cluster/applied-values" (toJson $wanted) }}
-{{- with $live := lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $root.Values.existingCluster }}
+{{- with $live := include "etcd-cluster.live" $root | fromJson }}
 {{- $base := omit .spec "migration" | toJson | fromJson }}
 {{- $_ := set $object "spec" $base }}
 {{- with include "etcd-cluster.recordedValues" (list $object .metadata $root) }}
 {{- $state := ternary "{}" (dig "annotations" "etcd-cluster/takeover" "{}" $live.metadata) $root.Release.IsInstall | fromJson }}
 {{- if $state }}
 {{- include "etcd-cluster.applyChanges" (list $base $state.spec $state.base true) }}
+{{- include "etcd-cluster.omitAddedProtections" (list $base $state.spec $root) }}
 {{- else }}
 {{- $state = dict "values" (fromJson .) "spec" (mergeOverwrite $base $password | deepCopy) }}
 {{- end }}
@@ -31,7 +32,7 @@ the takeover. The state is in an annotation of the cluster, so a failed upgrade 
 {{- end }}
 {{- $aliases := include "etcd-cluster.aliases" (list $root (dig "services" "aliases" list $base)) | fromJsonArray }}
 {{- $_ := set $object "spec" (mergeOverwrite $spec $password (dict "services" (dict "aliases" $aliases)) $root.Values.spec) }}
-{{- include "etcd-cluster.stateProtections" $ }}
+{{- include "etcd-cluster.checkProtections" $ }}
 {{- include "etcd-cluster.checkOwnership" (list $live.metadata (merge $state.spec (deepCopy $base)) $spec) }}
 {{- $_ := set $object.annotations "etcd-cluster/takeover" (dict "values" $state.values "base" $base "spec" $spec | toJson) }}
 {{- end }}
@@ -54,6 +55,23 @@ the takeover. The state is in an annotation of the cluster, so a failed upgrade 
 {{- if and $dropped (not $live) }}{{ $_ := unset $target $key }}{{ end }}
 {{- else if $dropped }}{{ $_ := unset $target $key }}
 {{- else }}{{ $_ := set $target $key $new }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Removes the protections from a spec that the previous revision did not have, because they were added outside Helm. If a revision had them,
+a rollback would end them. The arguments are the spec, the previous revision's spec and the root context.
+*/}}
+{{- define "etcd-cluster.omitAddedProtections" -}}
+{{- $previous := index . 1 }}
+{{- range (last .).Files.Get "protections.yaml" | fromYamlArray }}
+{{- /* The field stays with a store or a load balancer that was added too. */}}
+{{- $hasNewParent := and (include "etcd-cluster.protectionState" (list (first $) .)) (not (include "etcd-cluster.protectionState" (list $previous .))) }}
+{{- if not (or .switch $hasNewParent (include "etcd-cluster.fieldAt" (list $previous .field))) }}
+{{- $parent := first $ }}
+{{- range splitList "." .field | initial }}{{ $parent = get $parent . | default dict }}{{ end }}
+{{- $_ := unset $parent (splitList "." .field | last) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -50,7 +50,7 @@ would change the running clusters of earlier releases. The arguments are the roo
   "jwt" (and $auth (ne (toString ($spec.security.auth.tokens).type) "Simple"))
   "clientTLS" (and $clientTLS (ne (toString ($tls.client).mode) "Disabled"))
   "peerTLS" (and ($values.auth.peer).secureTransport (not $values.auth.peer.useAutoTLS) (ne (toString ($tls.peer).mode) "Disabled"))
-  "exists" (or $values.existingCluster (lookup "etcd.etcd.io/v1alpha1" "EtcdCluster" $root.Release.Namespace $name))
+  "exists" (or $values.existingCluster (include "etcd-cluster.live" $root | fromJson))
   "persistence" $values.persistence.enabled "presets" (not $values.affinity)
   "otherNamespace" (ne (toString $values.namespaceOverride) $root.Release.Namespace) }}
 {{- /* Settings that a migrated Service already has. Moving its ports to another Service would disconnect its clients. */}}

@@ -1,4 +1,3 @@
-{{- include "etcd-cluster.checkOperator" . }}
 {{- include "etcd-cluster.checkExistingData" . }}
 {{- $values := toJson .Values | fromJson }}
 {{- include "etcd-cluster.renderValues" (list . $values) }}
@@ -45,9 +44,9 @@
 {{- end }}
 
 {{- $auth := dict "mode" (ternary "Disabled" "Enabled" (empty (include "etcd-cluster.auth" .))) }}
-{{- $rootSecret := include "etcd-cluster.rootSecret" . | fromJson }}
-{{- /* etcd-cluster.stateProtections names the operator's default Secret. */}}
-{{- if and (include "etcd-cluster.auth" .) (not (deepEqual $rootSecret (dict "name" (print (include "etcd-cluster.name" .) "-root")))) }}
+{{- /* An existingCluster keeps its Secret, because the one from the takeover may have a retired password. */}}
+{{- $rootSecret := include (ternary "etcd-cluster.passwordSource" "etcd-cluster.rootSecret" (empty $values.existingCluster)) . | fromJson }}
+{{- if and (include "etcd-cluster.auth" .) $rootSecret (not (deepEqual $rootSecret (dict "name" (print (include "etcd-cluster.name" .) "-root")))) }}
 {{- $_ := set $auth "rootSecret" $rootSecret }}
 {{- end }}
 {{- $tls := dict "client" (dict "mode" (ternary "Required" "Disabled" ($values.auth.client.secureTransport | default false))) }}
@@ -101,7 +100,9 @@
 {{- if $values.existingCluster }}
 {{- include "etcd-cluster.takeOver" (list $object .) }}
 {{- end }}
-{{- include "etcd-cluster.stateProtections" (list $object .) }}
+{{- if not (hasKey $object.annotations "etcd-cluster/protections") }}
+{{- include "etcd-cluster.checkProtections" (list $object .) }}
+{{- end }}
 {{- include "etcd-cluster.checkValues" (list . $object.spec) }}
 {{- include "etcd-cluster.checkSelectors" (list . $object.spec $placement) }}
 {{- include "etcd-cluster.checkFlags" (list . $object.spec $config $values.extraEnvVars) }}

@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"flag"
 	"log"
 	"os"
 
@@ -15,7 +16,10 @@ import (
 
 const controller = "kustomize-controller"
 
+var force = flag.Bool("force", false, "recreate objects that cannot be updated, as a Kustomization with force does")
+
 func main() {
+	flag.Parse()
 	if err := apply(context.Background()); err != nil {
 		log.Fatal(err)
 	}
@@ -36,6 +40,7 @@ func apply(ctx context.Context) error {
 		return err
 	}
 	options := ssa.DefaultApplyOptions()
+	options.Force = *force
 	options.Cleanup = ssa.ApplyCleanupOptions{
 		Annotations: []string{"kubectl.kubernetes.io/last-applied-configuration"},
 		// The library matches each name as a prefix.

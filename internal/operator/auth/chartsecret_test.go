@@ -1,8 +1,6 @@
 package auth_test
 
 import (
-	"cmp"
-	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -17,142 +15,253 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth"
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
 
 const chartKey = "etcd-root-password"
 
-// useChartSecret names the Secret shop as the cluster chart does.
-func useChartSecret(cluster *v1alpha1.EtcdCluster) {
-	metav1.SetMetaDataAnnotation(&cluster.ObjectMeta, "etcd-cluster/generated-secret", "shop")
-	cluster.Spec.Security.Auth.RootSecret = &v1alpha1.AuthSecret{Name: "shop", Key: chartKey}
-}
+// earlierGenerated has the form of a password that the operator generates.
+var earlierGenerated = strings.Repeat("a", 43)
 
-// passwordSecret returns a Secret in which a field manager has written a password, unless that is empty.
-func passwordSecret(secret *corev1.Secret, key, password, manager string) *corev1.Secret {
-	secret.Data = map[string][]byte{}
-	if password != "" {
-		secret.Data[key] = []byte(password)
-		secret.ManagedFields = []metav1.ManagedFieldsEntry{{
-			Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "v1", FieldsType: "FieldsV1",
-			FieldsV1: metav1.NewFieldsV1(`{"f:data":{"f:` + key + `":{}}}`),
-		}}
+// secretWith returns a Secret with pairs of keys and values.
+func secretWith(name string, pairs ...string) *corev1.Secret {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, Data: map[string][]byte{}}
+	for pair := range slices.Chunk(pairs, 2) {
+		secret.Data[pair[0]] = []byte(pair[1])
 	}
 	return secret
 }
 
-func chartSecret(password, manager string) *corev1.Secret {
-	return passwordSecret(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-		Namespace: "default", Name: "shop", Annotations: map[string]string{"etcd-cluster/generated": "true"},
-	}}, chartKey, password, manager)
+// ownRoot returns <cluster>-root as an earlier release has stored it, with a field manager for its password.
+func ownRoot(manager string, pairs ...string) *corev1.Secret {
+	secret := secretWith("demo-root", pairs...)
+	secret.Labels = map[string]string{v1alpha1.LabelCluster: "demo"}
+	secret.ManagedFields = []metav1.ManagedFieldsEntry{{
+		Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "v1", FieldsType: "FieldsV1",
+		FieldsV1: metav1.NewFieldsV1(`{"f:data":{"f:password":{}}}`),
+	}}
+	return secret
 }
 
-func TestChartSecret_HasTheSamePasswordAsTheOperatorsSecret(t *testing.T) {
-	const operator, user, random = naming.FieldManager, "kubectl", "random"
-	unmarked := chartSecret("given", user)
-	clear(unmarked.Annotations)
+func chartCopy(password string) *corev1.Secret {
+	secret := secretWith("shop", chartKey, password)
+	secret.Annotations = map[string]string{"etcd-cluster/generated": "true"}
+	return secret
+}
+
+// passwordFixture is a cluster with authentication and its Secrets.
+type passwordFixture struct {
+	*testing.T
+	cluster resources.Cluster
+	server  client.Client
+	// overwrites are the events so far.
+	overwrites []string
+}
+
+// newChartFixture returns a cluster of the chart whose spec names a Secret, unless source is empty.
+func newChartFixture(t *testing.T, source string, secrets ...*corev1.Secret) *passwordFixture {
+	t.Helper()
+	f := &passwordFixture{T: t, cluster: executortest.Observed().Desired}
+	f.cluster.Annotations = map[string]string{naming.AnnotationChartSecret: "shop"}
+	f.cluster.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
+	if source != "" {
+		f.cluster.Spec.Security.Auth.RootSecret = &v1alpha1.AuthSecret{Name: source, Key: chartKey}
+	}
+	objects := fake.NewClientBuilder().WithScheme(kinds.Scheme()).WithReturnManagedFields()
+	objects.WithObjects(f.cluster.DeepCopy())
+	for _, secret := range secrets {
+		objects.WithObjects(secret)
+	}
+	f.server = objects.Build()
+	return f
+}
+
+// settle writes the Secrets that are due until none is.
+func (f *passwordFixture) settle() *auth.State {
+	f.Helper()
+	for range 4 {
+		reader := auth.Reader{Reader: &kube.Reader{Live: f.server, Now: time.Now}, Memory: &auth.Memory{}}
+		a, err := reader.Read(f.Context(), f.cluster, inventory.Objects{}, state.Report{})
+		if err != nil {
+			f.Fatal(err)
+		}
+		if len(a.SecretsDue) == 0 {
+			return a
+		}
+		f.overwrites = append(f.overwrites, a.Overwrites...)
+		for _, name := range a.SecretsDue {
+			writer := &kube.Writer{Client: f.server, Live: f.server}
+			step := authplan.WriteAuthSecret{Name: name}
+			if err := auth.WriteAuthSecret(f.Context(), writer, f.cluster, step); err != nil {
+				f.Fatal(err)
+			}
+		}
+	}
+	f.Fatal("Secrets are still due")
+	return nil
+}
+
+func (f *passwordFixture) secret(name string) *corev1.Secret {
+	secret := &corev1.Secret{}
+	if err := f.server.Get(f.Context(), client.ObjectKey{Namespace: "default", Name: name}, secret); err != nil {
+		f.Fatal(err)
+	}
+	return secret
+}
+
+func TestRootPassword_IsCopiedFromItsSource(t *testing.T) {
+	const operator, user = naming.FieldManager, "kubectl"
 	for name, c := range map[string]struct {
-		chart *corev1.Secret
-		// root is the password in <cluster>-root, and last is the one that both Secrets had.
-		root, last, given, rootManager string
-		// kept is the password in <cluster>-root after the write, if it differs from want.
-		kept string
-		// want is in both Secrets after the write, or empty if none is due.
-		want                            string
-		unasked, helm, generated, saved bool
+		source  string
+		secrets []*corev1.Secret
+		want    string
+		// event is the end of the event, if there is one.
+		event     string
+		generated bool
 	}{
-		"missing":                                      {want: random},
-		"empty":                                        {chart: chartSecret("", ""), want: random},
-		"missing, and is a user's":                     {unasked: true},
-		"from the values":                              {chart: unmarked, want: "given"},
-		"from the values, after another":               {chart: unmarked, root: "a", last: "a", rootManager: operator, want: "given", kept: "a"},
-		"from the values, and copied":                  {chart: unmarked, root: "a", last: "a", given: "given", rootManager: operator},
-		"removed from the values":                      {chart: chartSecret("given", "helm"), root: "a", last: "a", given: "given", rootManager: user, want: "given"},
-		"removed from the Secret too":                  {chart: chartSecret("", ""), root: "a", last: "a", given: "given", rootManager: operator, want: "given"},
-		"rolled back from the values":                  {chart: chartSecret("a", "helm"), root: "a", last: "a", given: "given", rootManager: operator, want: "a"},
-		"rolled back from the values to a changed one": {chart: chartSecret("a", "helm"), root: "b", last: "b", given: "given", rootManager: user, want: "b"},
-		"rolled back after a change":                   {chart: chartSecret("a", "helm"), root: "b", last: "b", rootManager: user, want: "b"},
-		"put back after a total loss":                  {chart: chartSecret("new", operator), root: "a", last: "a", rootManager: user, want: "a", generated: true},
-		"put back with one from the values":            {chart: chartSecret("new", operator), root: "a", last: "a", given: "given", saved: true, want: "given", generated: true},
-		"only the chart's exists":                      {chart: chartSecret("a", "helm"), want: "a"},
-		"only the operator's exists":                   {root: "a", rootManager: operator, want: "a"},
-		"generated by the operator":                    {chart: chartSecret("a", operator), root: "a", last: "a", rootManager: operator, generated: true},
-		"generated by Helm for older data":             {chart: chartSecret("provisional-a", "helm"), want: "provisional-a", generated: true},
-		"changed in the chart's":                       {chart: chartSecret("b", user), root: "a", last: "a", rootManager: user, want: "b"},
-		"changed in the operator's":                    {chart: chartSecret("a", user), root: "b", last: "a", rootManager: user, want: "b"},
-		"copied to the chart's":                        {chart: chartSecret("b", operator), root: "b", last: "a", rootManager: user, want: "b"},
-		"copied to the operator's":                     {chart: chartSecret("b", user), root: "b", last: "b", rootManager: operator},
-		"never equal":                                  {chart: chartSecret("a", operator), root: "b", rootManager: user, generated: true},
-		"never equal, and in effect":                   {chart: chartSecret("a", "helm"), root: "b", rootManager: operator, want: "a"},
-		"deleted from a Helm release":                  {root: "a", last: "a", rootManager: operator, helm: true},
-		"too long for etcd, and not copied":            {chart: chartSecret(strings.Repeat("b", 80), user), root: "a", last: "a", rootManager: operator},
+		"rootPassword": {
+			source: "shop", want: "given", event: "edit the chart value auth.rbac.rootPassword",
+			secrets: []*corev1.Secret{secretWith("shop", chartKey, "given"), ownRoot(user, "password", "retired")},
+		},
+		"another Secret": {
+			source: "mine", want: "given", event: "edit Secret mine",
+			secrets: []*corev1.Secret{secretWith("mine", chartKey, "given"), chartCopy("retired")},
+		},
+		"an edited copy": {
+			want: "current", event: "edit Secret demo-root",
+			secrets: []*corev1.Secret{chartCopy("edited"), ownRoot(user, "password", "current")},
+		},
+		"a revision with a retired password": {
+			source: "shop", want: "current", event: "edit Secret demo-root",
+			secrets: []*corev1.Secret{chartCopy("retired"), ownRoot(user, "password", "current", chartKey, "current")},
+		},
+		"a source that Helm has just emptied": {
+			source: "shop", want: "current",
+			secrets: []*corev1.Secret{chartCopy(""), ownRoot(user, "password", "current")},
+		},
+		"a missing Secret of the chart": {
+			source: "shop", want: "current", secrets: []*corev1.Secret{ownRoot(user, "password", "current")},
+		},
+		"only the copy": {want: "current", secrets: []*corev1.Secret{chartCopy("current")}},
+		"stored under from-values": {
+			want:    "given",
+			secrets: []*corev1.Secret{ownRoot(operator, "password", earlierGenerated, "from-values", "given")},
+		},
+		"stored as provisional": {
+			want: "provisional-a", generated: true, secrets: []*corev1.Secret{chartCopy("provisional-a")},
+		},
+		"stored as generated": {
+			want: earlierGenerated, generated: true,
+			secrets: []*corev1.Secret{ownRoot(operator, "password", earlierGenerated, chartKey, earlierGenerated)},
+		},
+		"stored as a copy of a chosen one": {
+			want: "chosen", secrets: []*corev1.Secret{ownRoot(operator, "password", "chosen", chartKey, "chosen")},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := executortest.Observed()
-			if useChartSecret(o.Desired.EtcdCluster); c.unasked {
-				clear(o.Desired.Annotations)
-			} else if c.helm {
-				o.Desired.Annotations["meta.helm.sh/release-name"] = "shop"
+			f := newChartFixture(t, c.source, c.secrets...)
+			a := f.settle()
+			own := f.secret("demo-root").Data
+			inChart := string(f.secret("shop").Data[chartKey])
+			got := []string{a.Passwords[state.RootUser], string(own["password"]), inChart}
+			if !slices.Equal(got, []string{c.want, c.want, c.want}) || len(own[chartKey])+len(own["from-values"]) > 0 {
+				t.Errorf("the passwords in use and in both Secrets are %q, and demo-root has %q", got, own)
 			}
-			o.Desired.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
-			objects := fake.NewClientBuilder().WithReturnManagedFields()
-			root := passwordSecret(auth.AuthSecret(o.Desired, "demo-root", ""), auth.KeyPassword, c.root, c.rootManager)
-			root.Data[chartKey], root.Data["from-values"] = []byte(c.last), []byte(c.given)
-			if c.saved {
-				root.ManagedFields[0].Manager, root.ManagedFields[0].FieldsV1 = user, metav1.NewFieldsV1(`{"f:data":{"f:password":{},"f:from-values":{}}}`)
+			if (a.GeneratedRoot != "") != c.generated || !a.Problem.IsZero() {
+				t.Errorf("got %+v", a.Auth)
 			}
-			for _, secret := range []*corev1.Secret{c.chart, root} {
-				if secret != nil && (secret != root || c.root != "") {
-					objects.WithObjects(secret.DeepCopy())
-				}
-			}
-			server := objects.Build()
-			reader := auth.Reader{Reader: &kube.Reader{Live: server, Now: time.Now}, Memory: &auth.Memory{}}
-			a, err := reader.Read(t.Context(), o.Desired, inventory.Objects{}, state.Report{})
-			if err != nil || slices.Contains(a.SecretsDue, "shop") != (c.want != "") || (a.GeneratedRoot == "shop") != c.generated {
-				t.Fatalf("got %+v, %v", a.Auth, err)
-			}
-			if c.want == "" {
-				return
-			}
-			write := func() error {
-				return auth.WriteAuthSecret(t.Context(), &kube.Writer{Client: server, Live: server}, o.Desired, authplan.WriteAuthSecret{Name: "shop"})
-			}
-			chart := &corev1.Secret{}
-			if err := errors.Join(write(), server.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "shop"}, chart),
-				server.Get(t.Context(), client.ObjectKeyFromObject(root), root)); err != nil {
-				t.Fatal(err)
-			}
-			got, other := string(chart.Data[chartKey]), string(root.Data[auth.KeyPassword])
-			if cmp.Or(c.kept, got) != other || got != c.want && (c.want != random || len(got) < 40) || len(chart.OwnerReferences) > 0 {
-				t.Errorf("the passwords are %q and %q, and the chart's Secret has %+v", got, other, chart.ObjectMeta)
-			}
-			if err := write(); !executortest.IsStale(err) {
-				t.Errorf("the Secrets were written again: %v", err)
+			events := strings.Join(f.overwrites, "\n")
+			if !strings.HasSuffix(events, c.event) || (events == "") != (c.event == "") {
+				t.Errorf("the events are %q", events)
 			}
 		})
 	}
 }
 
-func TestChartSecret_OnlyARollbackReturnsToThePasswordBeforeTheValues(t *testing.T) {
-	for annotation, want := range map[string]string{"": "given", "demo-root": "earlier"} {
-		o := executortest.Observed()
-		o.Desired.Spec.Security.Auth.Mode = v1alpha1.AuthEnabled
-		metav1.SetMetaDataAnnotation(&o.Desired.ObjectMeta, "etcd-cluster/generated-secret", annotation)
-		root := auth.AuthSecret(o.Desired, "demo-root", "earlier")
-		root.Data["from-values"] = []byte("given")
-		server := fake.NewClientBuilder().WithObjects(root).Build()
-		reader := auth.Reader{Reader: &kube.Reader{Live: server, Now: time.Now}, Memory: &auth.Memory{}}
-		a, err := reader.Read(t.Context(), o.Desired, inventory.Objects{}, state.Report{})
-		if err := errors.Join(err, auth.WriteAuthSecret(t.Context(), &kube.Writer{Client: server, Live: server}, o.Desired, authplan.WriteAuthSecret{Name: root.Name}),
-			server.Get(t.Context(), client.ObjectKeyFromObject(root), root)); err != nil {
-			t.Fatal(err)
-		}
-		if a.Passwords[state.RootUser] != want || auth.Password(root) != want {
-			t.Errorf("with the annotation %q, the operator uses %q and stores %q, want %q", annotation, a.Passwords[state.RootUser], auth.Password(root), want)
+func TestRootPassword_StaysInTheChartsSecretIfTheOtherNameIsTaken(t *testing.T) {
+	f := newChartFixture(t, "shop", chartCopy("current"), secretWith("demo-root", "password", "another application's"))
+	a := f.settle()
+	theirs := string(f.secret("demo-root").Data["password"])
+	if a.Passwords[state.RootUser] != "current" || !a.Problem.IsZero() || theirs != "another application's" {
+		t.Errorf("got %+v with %q, and demo-root has %q", a.Auth, a.Passwords, theirs)
+	}
+}
+
+func TestRootPassword_GetsAFastHashOnlyWhileItIsRecordedAsGenerated(t *testing.T) {
+	hasFastHash := func(f *passwordFixture) bool { return slices.Contains(f.settle().FastHashes, state.RootUser) }
+	f := newChartFixture(t, "")
+	if !hasFastHash(f) || f.settle().GeneratedRoot != "demo-root" {
+		t.Error("a generated password is not recognized")
+	}
+	f.cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"bcrypt-cost": "12"}
+	if hasFastHash(f) {
+		t.Error("an explicit bcrypt-cost is ignored")
+	}
+	f.cluster.Spec.Config = nil
+	edited := f.secret("demo-root")
+	edited.Data["password"] = []byte(earlierGenerated)
+	if err := f.server.Update(t.Context(), edited, client.FieldOwner(naming.FieldManager)); err != nil {
+		t.Fatal(err)
+	}
+	if hasFastHash(f) || f.settle().GeneratedRoot != "" {
+		t.Error("an edited password counts as generated")
+	}
+	if hasFastHash(newChartFixture(t, "", ownRoot(naming.FieldManager, "password", earlierGenerated))) {
+		t.Error("a field manager is taken as the record")
+	}
+}
+
+func TestPasswords_ThatAreNotUTF8AffectOnlyTheirUser(t *testing.T) {
+	const utf16 = "\xff\xfeo\x00k\x00"
+	f := newChartFixture(t, "", secretWith("billing", "password", utf16), secretWith("app", "password", "good"))
+	for _, user := range []string{"billing", "app"} {
+		f.cluster.Spec.Security.Auth.Users = append(f.cluster.Spec.Security.Auth.Users, v1alpha1.AuthUser{
+			Name: v1alpha1.AuthName(user), PasswordSecret: &v1alpha1.AuthPasswordSecret{Name: user, Key: "password"},
+		})
+	}
+	a := f.settle()
+	if _, has := a.Passwords["billing"]; has || a.Passwords["app"] != "good" {
+		t.Errorf("the passwords are %q", a.Passwords)
+	}
+	if !strings.Contains(a.Problem.Message, "Secret billing has no UTF-8 text") {
+		t.Errorf("the problem is %v", a.Problem)
+	}
+
+	f = newChartFixture(t, "", chartCopy("current"), ownRoot("kubectl", "password", utf16))
+	if problem := f.settle().Problem; !strings.Contains(problem.Message, "Secret demo-root has no UTF-8 text") {
+		t.Errorf("the problem is %v", problem)
+	}
+	if string(f.secret("demo-root").Data["password"]) != utf16 || string(f.secret("shop").Data[chartKey]) != "current" {
+		t.Error("a Secret was overwritten")
+	}
+}
+
+func TestAuthSecrets_OutliveAClusterWithBackups(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*resources.Cluster)
+		owned  bool
+	}{
+		"no backups":    {func(*resources.Cluster) {}, true},
+		"spec.backup":   {func(c *resources.Cluster) { c.Spec.Backup = &v1alpha1.BackupSpec{} }, false},
+		"an EtcdBackup": {func(c *resources.Cluster) { c.HasBackups = true }, false},
+		"a drill": {func(c *resources.Cluster) {
+			c.Spec.Backup = &v1alpha1.BackupSpec{}
+			c.Labels = map[string]string{v1alpha1.LabelDrillOf: "shop"}
+		}, true},
+	} {
+		f := newChartFixture(t, "")
+		f.cluster.Spec.Storage.Retention.WhenDeleted = v1alpha1.RetentionDelete
+		c.change(&f.cluster)
+		f.settle()
+		for _, secret := range []string{"demo-root", "demo-operator-auth"} {
+			if owners := f.secret(secret).OwnerReferences; (len(owners) > 0) != c.owned {
+				t.Errorf("with %s, Secret %s has the owners %v", name, secret, owners)
+			}
 		}
 	}
 }

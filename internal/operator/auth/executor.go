@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	authplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/auth/plan"
@@ -24,8 +25,8 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	if step.Name == c.Names().TokenKeySecretName() {
 		return writeTokenKeys(ctx, w, c, step.KeyHistory)
 	}
-	if HasChartSecret(c) && step.Name == c.Names().RootPassword().Name {
-		return writeChartSecrets(ctx, w, c, step.Name)
+	if step.Name != c.Names().OperatorAuthSecret() {
+		return writeRootSecret(ctx, w, c, step.Name)
 	}
 	before, problem, err := ReadAuthSecret(ctx, w.Live, c, step.Name)
 	switch {
@@ -36,11 +37,19 @@ func WriteAuthSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, s
 	case !AuthSecretDue(c, before):
 		return &kube.StaleError{What: "Secret " + step.Name + " is already up to date"}
 	}
-	password := valueOf(before, currentKey(c, before))
-	if !usable([]byte(password)) {
-		password = randomSecret()
+	return writeOwnSecret(ctx, w, c, step.Name, passwordIn(before, KeyPassword), before)
+}
+
+// writeOwnSecret writes a password into one of the operator's own Secrets. It generates one if that is empty.
+func writeOwnSecret(
+	ctx context.Context, w *kube.Writer, c resources.Cluster, name string, wanted password, before *corev1.Secret,
+) error {
+	if wanted.text == "" {
+		wanted = generatePassword()
 	}
-	return w.WriteSecret(ctx, AuthSecret(c, step.Name, password), before)
+	secret := AuthSecret(c, name, wanted.text)
+	wanted.recordOn(secret)
+	return w.WriteSecret(ctx, secret, before)
 }
 
 // writeTokenKeys generates or copies a JWT signing key if none matches the spec, and removes old keys that no member mounts.

@@ -80,7 +80,8 @@ func TestLabelsOfOthersStay(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := authSecret(t, s, "demo-root")
-	if _, left := now.Labels["app.kubernetes.io/instance"]; left || now.Labels["team"] != "storage" || len(now.Annotations) != 1 || len(now.Finalizers) != 1 {
+	keptOthers := now.Annotations["reflector.example.com/allowed"] == "true" && len(now.Finalizers) == 1
+	if _, left := now.Labels["app.kubernetes.io/instance"]; left || now.Labels["team"] != "storage" || !keptOthers {
 		t.Errorf("it has the labels %v, the annotations %v and the finalizers %v", now.Labels, now.Annotations, now.Finalizers)
 	}
 	now.Labels["app.kubernetes.io/instance"] = "shop"

@@ -7,10 +7,10 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
+	"unicode/utf8"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -44,9 +44,6 @@ type Reader struct {
 
 // Memory is what a Reader caches between reconciles.
 type Memory struct{ last *State }
-
-// longestPassword is what etcd can hash.
-const longestPassword = 72
 
 // State is what the operator knows of users and passwords.
 type State struct {
@@ -92,6 +89,15 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 		}
 	}
 	return a, nil
+}
+
+// HasBackups reports whether only an EtcdBackup keeps the cluster's passwords from being deleted with it.
+func (r *Reader) HasBackups(ctx context.Context, c resources.Cluster) (bool, error) {
+	if !c.WantsAuth() || !OwnsAuthSecrets(c) {
+		return false, nil
+	}
+	backups, err := kube.Backups(ctx, r.Cache, c.Namespace, kube.BackupsByCluster, c.Name)
+	return len(backups) > 0, err
 }
 
 // readPasswords reads the Secrets of passwords, if etcd asks clients who they are, or is to, or did so when it was last seen.
@@ -151,20 +157,10 @@ func hashOf(parts ...any) string {
 
 // ReadOperatorPasswords reads the passwords of the operator's own user and of root.
 func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster, a *State) error {
-	if err := r.readGeneratedPassword(ctx, c, a, state.OperatorUser, c.Names().OperatorAuthSecret()); err != nil {
+	if err := r.readOperatorPassword(ctx, c, a); err != nil {
 		return err
 	}
-	root, made := c.Names().RootSecret()
-	var err error
-	if made {
-		err = r.readGeneratedPassword(ctx, c, a, state.RootUser, root)
-	} else {
-		err = r.readUserPassword(ctx, c, a, state.RootUser, c.Names().RootPassword())
-	}
-	if err == nil && HasChartSecret(c) {
-		err = a.checkChartSecret(ctx, r.Live, c)
-	}
-	if err != nil {
+	if err := r.readRootPassword(ctx, c, a); err != nil {
 		return err
 	}
 	if users := slices.DeleteFunc([]string{state.OperatorUser, state.RootUser}, func(u string) bool { return a.Passwords[u] == "" }); len(users) > 0 {
@@ -176,37 +172,45 @@ func (r *Reader) ReadOperatorPasswords(ctx context.Context, c resources.Cluster,
 	return nil
 }
 
-// readGeneratedPassword reads the password from a Secret that the operator makes.
-func (r *Reader) readGeneratedPassword(ctx context.Context, c resources.Cluster, a *State, user, name string) error {
-	secret, problem, err := ReadAuthSecret(ctx, r.Live, c, name)
-	switch {
-	case err != nil:
+// readOperatorPassword reads the password of the operator's own user.
+func (r *Reader) readOperatorPassword(ctx context.Context, c resources.Cluster, a *State) error {
+	name := c.Names().OperatorAuthSecret()
+	secret, taken, err := ReadAuthSecret(ctx, r.Live, c, name)
+	if err != nil {
 		return err
-	case !problem.IsZero():
-		a.Problem = problem
-		return nil
-	case a.Wanted && AuthSecretDue(c, secret):
-		if a.SecretsDue = append(a.SecretsDue, name); Password(secret) != "" {
-			a.OwnersDue = append(a.OwnersDue, name)
-		}
 	}
-	if a.addPassword(user, secret, currentKey(c, secret)) && user == state.RootUser && isGenerated(secret, KeyPassword) {
-		a.GeneratedRoot = name
+	a.addOwnPassword(c, state.OperatorUser, secret, taken)
+	if taken.IsZero() && AuthSecretDue(c, secret) {
+		a.addDue(name, passwordIn(secret, KeyPassword))
 	}
 	return nil
 }
 
-// isGenerated reports whether the operator has written the password in a Secret. A user who changes it becomes the manager
-// of that field. Unlike an annotation, this also works for the Secrets of earlier releases.
-func isGenerated(secret *corev1.Secret, key string) bool {
-	return isWrittenBy(secret, key, func(manager string) bool { return manager == naming.FieldManager })
+// addDue notes that one of the operator's Secrets must be written with a password, which is generated if it is empty.
+func (a *State) addDue(name string, wanted password) {
+	if !a.Wanted {
+		return
+	}
+	if a.SecretsDue = append(a.SecretsDue, name); wanted.text != "" {
+		a.OwnersDue = append(a.OwnersDue, name)
+	}
 }
 
-func isWrittenBy(secret *corev1.Secret, key string, matches func(manager string) bool) bool {
-	return slices.ContainsFunc(secret.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
-		fields, _ := json.Marshal(entry.FieldsV1)
-		return matches(entry.Manager) && bytes.Contains(fields, []byte(`"f:`+key+`"`))
-	})
+// addOwnPassword adds the password from one of the operator's own Secrets, unless its name is taken.
+func (a *State) addOwnPassword(c resources.Cluster, user string, secret *corev1.Secret, taken reporting.Problem) {
+	key := ownKey(secret)
+	switch {
+	case !taken.IsZero():
+		a.Problem = taken
+	case a.addPassword(user, secret, key):
+		// A migration may still include members of etcd 3.4, which would ignore the hash and set an empty password.
+		mayHash := c.Spec.Config["bcrypt-cost"] == "" && !c.Lifecycle().Migrating()
+		if mayHash && isRecordedAsGenerated(secret, a.Passwords[user]) {
+			a.FastHashes = append(a.FastHashes, user)
+		}
+	case valueOf(secret, key) != "":
+		a.Problem = passwordMissing(user, v1alpha1.AuthPasswordSecret{Name: secret.Name, Key: key}, secret)
+	}
 }
 
 // addPassword takes a password down if it can be used, and tells whether.
@@ -237,10 +241,15 @@ func (r *Reader) readUserPassword(ctx context.Context, c resources.Cluster, a *S
 		}
 		a.secrets[from.Name] = secret
 	}
+	a.addUserPassword(user, secret, from)
+	return nil
+}
+
+// addUserPassword adds the password from a user's Secret, or the problem that it has none.
+func (a *State) addUserPassword(user string, secret *corev1.Secret, from v1alpha1.AuthPasswordSecret) {
 	if !a.addPassword(user, secret, from.Key) && a.Problem.IsZero() {
 		a.Problem = passwordMissing(user, from, secret)
 	}
-	return nil
 }
 
 // passwordMissing says that a Secret has no password for a user.
@@ -251,6 +260,8 @@ func passwordMissing(user string, from v1alpha1.AuthPasswordSecret, secret *core
 		text = "does not exist; create it with the key " + from.Key
 	case usable(secret.Data[from.Key]):
 		return reporting.Problem{}
+	case !utf8.Valid(secret.Data[from.Key]):
+		text = "has no UTF-8 text in the key " + from.Key + "; save the password as UTF-8"
 	}
 	return reporting.Problem{Reason: v1alpha1.ReasonSecretMissing, Message: fmt.Sprintf("the password of user %s is missing: Secret %s %s", user, from.Name, text)}
 }
@@ -272,22 +283,19 @@ func ReadAuthSecret(ctx context.Context, live client.Reader, c resources.Cluster
 	return secret, reporting.Problem{}, nil
 }
 
-// AuthSecretDue is whether one of the operator's own Secrets of passwords has to be written: it has none, or it does not go with
-// the EtcdCluster as it should, or goes though it should not, or others may take it for theirs.
+// AuthSecretDue reports whether one of the operator's own Secrets with a password must be written: it has none, has
+// further keys of the cluster chart, or has the wrong owner or labels. A password that is not usable is left as it is.
 func AuthSecretDue(c resources.Cluster, secret *corev1.Secret) bool {
-	return secret == nil || !usable(secret.Data[KeyPassword]) || valueOf(secret, givenKey) != "" || c.Names().MayBePruned(secret) ||
-		metav1.IsControlledBy(secret, c.EtcdCluster) != OwnsAuthSecrets(c)
-}
-
-// Password is the password in one of the operator's own Secrets; empty if there is none that can be used.
-func Password(secret *corev1.Secret) string {
-	if secret == nil || !usable(secret.Data[KeyPassword]) {
-		return ""
+	switch text := valueOf(secret, ownKey(secret)); {
+	case text == "":
+		return true
+	case !usable([]byte(text)):
+		return false
 	}
-	return string(secret.Data[KeyPassword])
+	hasChartKeys := ownKey(secret) != KeyPassword || valueOf(secret, chartPasswordKey) != ""
+	hasWrongOwner := metav1.IsControlledBy(secret, c.EtcdCluster) != OwnsAuthSecrets(c)
+	return hasChartKeys || hasWrongOwner || c.Names().MayBePruned(secret)
 }
-
-func usable(password []byte) bool { return len(password) > 0 && len(password) <= longestPassword }
 
 // Query reads the users and roles from the member at an address, which is empty if no member is available.
 func (r *Reader) Query(ctx context.Context, recorded state.Report, a *State, address string) state.Auth {

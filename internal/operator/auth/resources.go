@@ -43,10 +43,11 @@ func ShutsOut(c resources.Cluster) reporting.Problem {
 	return reporting.Problem{}
 }
 
-// OwnsAuthSecrets is whether the operator's own Secrets of passwords go with the EtcdCluster. They stay where the data does, which
-// nobody could reach without them.
+// OwnsAuthSecrets reports whether the operator's own Secrets with passwords are deleted with the EtcdCluster. They
+// are kept if PVCs or backups outlive it, because their data cannot be opened without them.
 func OwnsAuthSecrets(c resources.Cluster) bool {
-	return c.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete
+	hasBackups := (c.Spec.Backup != nil || c.HasBackups) && !naming.IsDrill(c.EtcdCluster)
+	return c.Spec.Storage.Retention.WhenDeleted == v1alpha1.RetentionDelete && !hasBackups
 }
 
 // AuthSecret is one of the operator's own Secrets of passwords.

@@ -30,6 +30,9 @@ type Record struct {
 	SizeClass   v1alpha1.SizeClass        `json:"sizeClass,omitempty"`
 	// EncryptsBackups is status.encryptsBackups.
 	EncryptsBackups bool `json:"encryptsBackups,omitempty"`
+	// Protections are the fields of the spec that protect the data. The cluster chart reads them before it installs a
+	// release on these PVCs.
+	Protections []string `json:"protections,omitempty"`
 	// InheritsMesh reports that status.ambientMesh was Inherited.
 	InheritsMesh bool `json:"inheritsMesh,omitempty"`
 }
@@ -55,6 +58,7 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 			record.Sizing, record.MinQuota = status.Sizing, reporting.ValueOf(status.MinQuota)
 		}
 		record.SizeClass = cmp.Or(status.SizeClass, record.SizeClass)
+		record.Protections = c.protections()
 	}
 	if mode := c.Status.AmbientMesh; mode != "" {
 		record.InheritsMesh = mode == v1alpha1.MeshInherited
@@ -68,6 +72,9 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 func (c Cluster) encryptsBackups(record Record) bool {
 	if spec := c.Spec.Backup; spec != nil && spec.Encryption != nil {
 		return len(spec.Encryption.Recipients) > 0
+	}
+	if c.chartAllowsPlainBackups() {
+		return false
 	}
 	return c.Status.EncryptsBackups || record.EncryptsBackups
 }

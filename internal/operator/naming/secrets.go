@@ -18,9 +18,22 @@ func (c Cluster) OperatorAuthSecret() string { return c.Name + "-operator-auth" 
 // AnnotationChartSecret names, on an EtcdCluster, the Secret in which the cluster chart lets the operator manage the root password.
 const AnnotationChartSecret = "etcd-cluster/generated-secret" //nolint:gosec // It is a name.
 
+// AnnotationChartProtections lists, on an EtcdCluster, the protections that the cluster chart has rendered.
+const AnnotationChartProtections = "etcd-cluster/protections"
+
+// AnnotationGeneratedPassword has, on a Secret, the digest of the password that the operator has generated. It is
+// empty if a user has chosen the password.
+const AnnotationGeneratedPassword = "etcd.etcd.io/generated-password" //nolint:gosec // It is a name.
+
+// IsOfChart reports whether the cluster chart has rendered the EtcdCluster. <cluster>-root then has the root password,
+// whatever its source.
+func (c Cluster) IsOfChart() bool {
+	return c.Annotations[AnnotationChartProtections] != "" || c.Annotations[AnnotationChartSecret] != ""
+}
+
 // RootSecret is the name of the Secret with root's password, and whether the operator makes it.
 func (c Cluster) RootSecret() (name string, made bool) {
-	// The cluster chart names the default Secret so that Helm can roll back.
+	// Stored revisions of the cluster chart name the default Secret.
 	if named := c.Spec.Security.Auth.RootSecret; named != nil {
 		return named.Name, *named == (v1alpha1.AuthSecret{Name: c.DefaultRootSecret()}) && named.Name == c.Annotations[AnnotationChartSecret]
 	}

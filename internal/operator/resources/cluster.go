@@ -29,6 +29,8 @@ type Cluster struct {
 	Database int64
 	// Memory is the members' memory, for agents that read their history. Only the controllers of those agents set it.
 	Memory task.Memory
+	// HasBackups reports that an EtcdBackup names the cluster. It is only set where that keeps its passwords.
+	HasBackups bool
 	// Voters is the number of voters that the disruption budget protects.
 	Voters int
 	// PeersBoth is whether members are on their way from plain TCP between each other to TLS, or back, and so listen to both.

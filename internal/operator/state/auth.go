@@ -41,6 +41,10 @@ type Auth struct {
 	OwnersDue []string
 	// GeneratedRoot is the Secret with the root password if the operator has generated that password, and otherwise empty.
 	GeneratedRoot string
+	// Overwrites has a message for each Secret that is due because its copy of the root password differs.
+	Overwrites []string
+	// FastHashes are the users whose password is generated, and has too much entropy to need a slow hash.
+	FastHashes []string
 	// Problem is what cannot be done as asked.
 	Problem reporting.Problem
 	// TrailingNewlines names the users whose password ends in a newline, with their Secrets.

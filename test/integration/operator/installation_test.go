@@ -108,7 +108,7 @@ func (s *scene) chart(release, namespace string, values ...string) []*unstructur
 
 func renderChart(ctx context.Context, release, namespace string, values ...string) (objects []*unstructured.Unstructured, err error) {
 	arguments := []string{"template", release, filepath.Join(root, "charts", "etcd-operator"), "--namespace", namespace}
-	for _, value := range append(values, "crds.install=false", "rbac.userRoles=false") {
+	for _, value := range append([]string{"crds.install=false", "rbac.userRoles=false"}, values...) {
 		arguments = append(arguments, "--set", value)
 	}
 	helm, err := filepath.Abs(filepath.Join(root, "build", "bin", "helm"))

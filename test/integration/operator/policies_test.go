@@ -40,13 +40,18 @@ func operatorAccess() *rest.Config {
 
 // installPolicies installs the chart's admission policies for all namespaces, and waits until the API server enforces them.
 func installPolicies(ctx context.Context) error {
-	objects, err := renderChart(ctx, policyRelease, ownPods.Namespace)
+	objects, err := renderChart(ctx, policyRelease, ownPods.Namespace, "crds.install=true")
 	if err != nil {
 		return err
 	}
 	notExempt := []any{map[string]any{"key": labelNoPolicies, "operator": "DoesNotExist"}}
 	for _, object := range objects {
 		switch object.GetKind() {
+		case "CustomResourceDefinition": // The chart's CRDs leave some rules to a policy.
+			if err := env.Client.Patch(ctx, object, client.Merge); err != nil {
+				return fmt.Errorf("update the CRD %s: %w", object.GetName(), err)
+			}
+			continue
 		case "ValidatingAdmissionPolicy":
 		case "ValidatingAdmissionPolicyBinding":
 			err := unstructured.SetNestedSlice(object.Object, notExempt, "spec", "matchResources", "namespaceSelector", "matchExpressions")

@@ -131,7 +131,8 @@ func helmTemplateOf(t *testing.T, values string) (string, error) {
 
 func TestClusterChart_DisablesAuthenticationExplicitly(t *testing.T) {
 	r := newTakeover(t, "")
-	for _, step := range [][2]string{{"false", ""}, {"true", "Enabled"}, {"false", "Disabled"}, {"false", "Disabled"}} {
+	const off = "false,spec.security.auth.mode=Disabled"
+	for _, step := range [][2]string{{"false", ""}, {"true", "Enabled"}, {off, "Disabled"}, {"false", "Disabled"}} {
 		if got := r.specWith("auth.rbac.create=" + step[0]).Security.Auth.Mode; string(got) != step[1] {
 			t.Fatalf("with auth.rbac.create=%s, the mode is %q, want %q", step[0], got, step[1])
 		}
@@ -210,8 +211,8 @@ func TestClusterChart_LeavesThePasswordToTheOperatorWithoutLookup(t *testing.T) 
 		t.Fatalf("the same values render differently: %v:\n%s\n%s", err, manifests, again)
 	}
 	apply(t, manifests)
-	r.requireField("etcdcluster/shop-etcd", "{.metadata.annotations.etcd-cluster/generated-secret} {..rootSecret.key}", "shop-etcd etcd-root-password")
-	r.requireField("secret/shop-etcd", `{.metadata.annotations.argocd\.argoproj\.io/hook}{.data}`, "Skip")
+	r.requireField("etcdcluster/shop-etcd", "{..etcd-cluster/generated-secret}{..rootSecret}", "shop-etcd")
+	r.requireField("secret/shop-etcd", "{.data}", "")
 
 	asOperator := func(args ...string) (string, error) {
 		return r.run("kubectl", append(args, "--as=system:serviceaccount:default:operator", "--as-group=system:masters")...)

@@ -27,8 +27,8 @@ var nestedChoices = [][]string{
 	{"spec.maintenance.window.schedule=@daily,spec.maintenance.window.duration=2h", "spec.maintenance.compaction.mode=Periodic"},
 	{"spec.notifications.urlSecret.name=hook", "spec.security.networkPolicy.mode=Disabled"},
 	{"replicaCount=5", "spec.size=3"},
-	{"auth.rbac.create=false"},
-	{"auth.client.secureTransport=true", "auth.client.secureTransport=true,auth.client.enableAuthentication=false"},
+	{withoutAuth},
+	{withTLS, withoutCertificates},
 	{"podLabels.team=b", "resources.limits.memory=1Gi", "autoCompactionRetention=1h"},
 }
 

@@ -3,8 +3,6 @@
 package validation
 
 import (
-	"encoding/base64"
-	"errors"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -22,27 +20,36 @@ const (
 	withStore   = "spec.backup.store.s3.bucket=first,"
 	withCopy    = withStore + "spec.backup.secondary.store.s3.bucket=second,"
 	withPolicy  = "spec.security.networkPolicy.mode=Enabled,"
+	withTLS     = "auth.client.secureTransport=true"
+	oneBlock    = "[0].ipBlock.cidr=192.0.2.0/24"
+	byServer    = ".s3.serverSideEncryption=AES256"
 	withEncrypt = "spec.backup.encryption.recipients[0]=age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"
 )
 
-// chartProtections are values that add a protection to a release with the values in base. An upgrade that omits them is rejected with the
-// text in refusal. Without one, that upgrade must change nothing, or must end the protection because base says so.
+// chartProtections are values that add a protection to a release with the values in base. An upgrade that omits them is
+// rejected with the text in refusal, or else changes nothing. TestChartHistory has the ones that are inHistories, but
+// not for a takeover.
 var chartProtections = []struct {
 	name, base, adds, refusal string
-	ends                      bool
+	inHistories               bool
 }{
-	{name: "client TLS", adds: "auth.client.secureTransport=true", refusal: "auth.client.secureTransport: set it to true"},
-	{name: "client TLS in the spec", adds: "spec.security.tls.client.mode=Permissive", refusal: "auth.client.secureTransport"},
-	{name: "client TLS that was off", base: "auth.client.secureTransport=false,", adds: "auth.client.secureTransport=true", ends: true},
-	{name: "authentication", base: "auth.rbac.create=false,", adds: "auth.rbac.create=true,auth.rbac.rootPassword=chosen", ends: true},
-	{name: "root password", adds: "auth.rbac.rootPassword=chosen"},
-	{name: "root Secret", adds: "auth.rbac.existingSecret=mine", refusal: "auth.rbac.existingSecret: set it to mine"},
-	{name: "NetworkPolicy", adds: withPolicy + "spec.security.networkPolicy.clients[0].ipBlock.cidr=192.0.2.0/24", refusal: "spec.security.networkPolicy.mode"},
-	{name: "clients", base: withPolicy, adds: "spec.security.networkPolicy.clients[0].ipBlock.cidr=192.0.2.0/24", refusal: "networkPolicy.clients: set it"},
-	{name: "metrics", base: withPolicy, adds: "spec.security.networkPolicy.metrics[0].ipBlock.cidr=192.0.2.0/24", refusal: "networkPolicy.metrics: set it"},
-	{name: "encryption", base: withStore, adds: withEncrypt, refusal: `or to {"recipients":[]}`},
-	{name: "server-side encryption", base: withStore, adds: "spec.backup.store.s3.serverSideEncryption=AES256", refusal: "spec.backup.store.s3.serverSideEncryption"},
-	{name: "encryption of the copy", base: withCopy, adds: "spec.backup.secondary.store.s3.serverSideEncryption=AES256", refusal: "secondary.store.s3.serverSideEncryption"},
+	{"client TLS", "", withTLS, "Set auth.client.secureTransport to true", true},
+	{"client TLS in the spec", "", "spec.security.tls.client.mode=Permissive", "auth.client.secureTransport", false},
+	{"client TLS that was off", "auth.client.secureTransport=false,", withTLS, `mode to "Disabled"`, false},
+	{
+		"client certificates", withTLS + ",auth.client.enableAuthentication=false,",
+		"auth.client.enableAuthentication=true", "Set auth.client.enableAuthentication to true", false,
+	},
+	{"peer TLS", "auth.peer.secureTransport=false,", "auth.peer.secureTransport=true", "tls.peer.mode", false},
+	{"authentication", "auth.rbac.create=false,", "auth.rbac.create=true", "Set auth.rbac.create to true", true},
+	{"root password", "", "auth.rbac.rootPassword=chosen", "", true},
+	{"root Secret", "", "auth.rbac.existingSecret=mine", "", true},
+	{"NetworkPolicy", "", withPolicy + "spec.security.networkPolicy.clients" + oneBlock, "networkPolicy.mode", true},
+	{"clients", withPolicy, "spec.security.networkPolicy.clients" + oneBlock, "networkPolicy.clients", false},
+	{"metrics", withPolicy, "spec.security.networkPolicy.metrics" + oneBlock, "networkPolicy.metrics", false},
+	{"encryption", withStore, withEncrypt, `to {"recipients":[]} to end it`, true},
+	{"server-side encryption", withStore, "spec.backup.store" + byServer, "spec.backup.store.s3", false},
+	{"encryption of the copy", withCopy, "spec.backup.secondary.store" + byServer, "secondary.store.s3", false},
 }
 
 // releaseState is what a release has applied: the cluster's spec, and the password in the chart's Secret if the spec names it.
@@ -103,7 +110,13 @@ func adoptable(t *testing.T, values string) chartRelease {
 	if strings.Contains(values, "create=false") {
 		auth = "{}"
 	}
-	r := newTakeover(t, "security: {auth: "+auth+", tls: {client: {mode: Disabled}}}")
+	tls := "client: {mode: Disabled}"
+	if strings.Contains(values, withTLS) {
+		tls = "client: {mode: Required, clientCertificates: Disabled}"
+	} else if strings.Contains(values, "auth.peer") {
+		tls += ", peer: {mode: Disabled}"
+	}
+	r := newTakeover(t, "security: {auth: "+auth+", tls: {"+tls+"}}")
 	kubectl(t, "create", "secret", "generic", "demo-root", "--namespace", r.namespace, "--from-literal=password=first")
 	kubectl(t, "patch", "etcdcluster/demo", "--namespace", r.namespace, "--subresource=status", "--type=merge", "--patch",
 		`{"status":{"conditions":[{"type":"Available","status":"True","reason":"QuorumServes","message":"","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}`)
@@ -111,20 +124,26 @@ func adoptable(t *testing.T, values string) chartRelease {
 }
 
 func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
+	installChartCRD(t)
 	for name, way := range map[string]struct{ helm, flags string }{
 		"Helm 3": {helm3, ""}, "Helm 4": {"helm", ""}, "Helm 4 client-side": {"helm", "--server-side=false"},
 		"Helm 3 takeover": {helm3, "--take-ownership"}, "Helm 4 takeover": {"helm", "--take-ownership --force-conflicts"},
 	} {
 		for _, p := range chartProtections {
+			// Outside a takeover, only the operator keeps a password whose source is removed.
+			needsOperator := p.refusal == "" && !strings.Contains(name, "takeover")
+			// The creator of the cluster owns that field too, so the chart first prints how to remove that owner.
+			isCoOwned := name == "Helm 4 takeover" && p.name == "client certificates"
+			if (p.inHistories && way.flags == "") || needsOperator || isCoOwned {
+				continue
+			}
 			t.Run(name+" with "+p.name, func(t *testing.T) {
 				if _, err := os.Stat(filepath.Join(root, "build", "bin", way.helm)); err != nil {
 					t.Skip("needs Helm 3, which hack/test.sh installs where there is micromamba")
 				}
 				r, refusal := newRelease(t, "fullnameOverride=demo"), p.refusal
 				if strings.Contains(name, "takeover") {
-					if r = adoptable(t, p.base); p.name == "root Secret" {
-						refusal = "" // An existingCluster keeps its Secret.
-					}
+					r = adoptable(t, p.base)
 				}
 				upgrade := func(values string) (string, error) {
 					return r.run(way.helm, append([]string{"upgrade", "--install", "demo", clusterChart, "--set", p.base + r.fixed, "--set", values}, strings.Fields(way.flags)...)...)
@@ -153,9 +172,7 @@ func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
 					t.Fatalf("without the values, want the refusal %q, got %v: %s", refusal, err, output)
 				}
 				last := r.state(way.helm)
-				if p.ends {
-					want.Spec, want.Password = first.Spec, last.Password
-				} else if last.Password == "" {
+				if last.Password == "" {
 					want.Password = "" // An existingCluster keeps the Secret outside the release.
 				}
 				if diff := cmp.Diff(want, last); diff != "" {
@@ -166,88 +183,62 @@ func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
 	}
 }
 
-func TestClusterChart_KeepsProtectionsThatWereSetOutsideHelm(t *testing.T) {
-	r := newRelease(t, withStore+"fullnameOverride=demo")
-	upgrade := []string{"upgrade", "--install", "demo", clusterChart, "--set", r.fixed}
-	for i := range 3 {
-		if output, err := r.run("helm", upgrade...); err != nil {
-			t.Fatal(err, output)
+func TestClusterChart_RollsATakeoverBackWithoutEndingWhatKubectlHasAdded(t *testing.T) {
+	installChartCRD(t)
+	for helm, flag := range map[string]string{helm3: "", "helm": " --force-conflicts"} {
+		if _, err := os.Stat(filepath.Join(root, "build", "bin", helm)); err != nil {
+			continue // hack/test.sh installs Helm 3 where there is micromamba.
 		}
-		if i > 0 {
-			r.requireField("etcdcluster/demo", "{..networkPolicy.mode} {..networkPolicy.clients} {..tls.client.mode} {..rootSecret.name} {..serverSideEncryption}", "Enabled [] Required mine AES256")
-			continue
-		}
-		kubectl(t, "patch", "etcdcluster/demo", "--namespace", r.namespace, "--field-manager=etcd-admin", "--type=merge", "--patch", `spec:
+		r := adoptable(t, "")
+		upgrade := "upgrade --install demo " + clusterChart + " --take-ownership --set=" + withStore + r.fixed + flag
+		r.succeeds(helm, strings.Fields(upgrade)...)
+		r.succeeds("kubectl", "patch", "etcdcluster/demo", "--field-manager=etcd-admin", "--type=merge", "-p", `spec:
   backup: {store: {s3: {serverSideEncryption: AES256}}}
-  security: {networkPolicy: {mode: Enabled, clients: []}, tls: {client: {mode: Required}}, auth: {rootSecret: {name: mine}}}`)
+  security: {networkPolicy: {mode: Enabled, clients: []}}`)
+		for _, command := range []string{upgrade + " --set=podLabels.team=a", upgrade, "rollback demo 1"} {
+			r.succeeds(helm, strings.Fields(command)...)
+			const added = "{..networkPolicy.mode} {..networkPolicy.clients} {..serverSideEncryption}"
+			r.requireField("etcdcluster/demo", added, "Enabled [] AES256")
+		}
 	}
 }
 
-// The operator holds the backups of a cluster whose earlier ones were encrypted, and the restore of an encrypted backup, until the user has chosen.
+func (r chartRelease) succeeds(binary string, arguments ...string) {
+	r.Helper()
+	if output, err := r.run(binary, arguments...); err != nil {
+		r.Fatalf("%s: %v: %s", arguments, err, output)
+	}
+}
+
+// These PVCs have a record from before it listed all protections.
 func TestClusterChart_DoesNotChooseUnencryptedBackups(t *testing.T) {
-	const stated = "{..backup.encryption} {.metadata.annotations.etcd-cluster/encryption}"
 	r := newRelease(t, withStore+"fullnameOverride=demo")
-	r.specWith()
-	r.requireField("etcdcluster/demo", stated, `{"recipients":[]} unset`)
-	r.specWith()
-	r.requireField("etcdcluster/demo", stated, `{"recipients":[]} unset`)
-	if output, err := r.try("", "--set-json=spec.backup.encryption.recipients=[]"); err != nil {
-		t.Fatal(err, output)
+	apply(t, `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-demo-4-0, namespace: `+r.namespace+`,
+		labels: {etcd.etcd.io/cluster: demo}, annotations: {etcd.etcd.io/record: '{"encryptsBackups":true}'}},
+		spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
+	if output, err := r.try(""); err == nil || !strings.Contains(output, "Set spec.backup.encryption") {
+		t.Errorf("want a rejection, got %v: %s", err, output)
 	}
-	r.requireField("etcdcluster/demo", stated, `{"recipients":[]} `)
-
-	r = newRelease(t, r.fixed)
-	apply(t, `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-demo-4-0, namespace: `+r.namespace+`, labels: {etcd.etcd.io/cluster: demo},
-		annotations: {etcd.etcd.io/record: '{"encryptsBackups":true}'}}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`)
-	r.specWith()
-	r.requireField("etcdcluster/demo", stated, " ")
+	r.specWith(withEncrypt)
 }
 
-// Releases without a password in their values used to leave it to the operator's Secret.
-func TestClusterChart_KeepsTheOperatorsSecretOfAnEarlierRelease(t *testing.T) {
-	r, earlier := newRelease(t, "fullnameOverride=demo"), t.TempDir()
-	if err := errors.Join(
-		os.WriteFile(filepath.Join(earlier, "Chart.yaml"), []byte("{apiVersion: v2, name: etcd-cluster, version: 0.0.1}"), 0o600),
-		os.Mkdir(filepath.Join(earlier, "templates"), 0o700),
-		os.WriteFile(filepath.Join(earlier, "templates", "cluster.yaml"), []byte(`apiVersion: etcd.etcd.io/v1alpha1
-kind: EtcdCluster
-metadata: {name: demo}
-spec: {services: {client: {name: demo}}, security: {auth: {mode: Enabled}, tls: {client: {mode: Disabled}}}}`), 0o600),
-	); err != nil {
-		t.Fatal(err)
-	}
-	kubectl(t, "create", "secret", "generic", "demo-root", "--namespace", r.namespace, "--from-literal=password=first")
-	for _, step := range [][2]string{
-		{"install demo " + earlier, ""},
-		{"upgrade demo " + clusterChart + " --set " + r.fixed + ",metrics.enabled=true", "demo-root"},
-		{"upgrade demo " + clusterChart + " --set " + r.fixed + ",auth.rbac.rootPassword=second", "demo"},
-		{"rollback demo 2", "demo-root"},
-		{"rollback demo 1", ""},
-	} {
-		if output, err := r.run("helm", strings.Fields(step[0])...); err != nil {
-			t.Fatal(step[0], err, output)
-		}
-		r.requireField("etcdcluster/demo", "{..rootSecret.name} {.metadata.annotations.etcd-cluster/generated-secret}", step[1]+" "+step[1])
-	}
-	if output, err := r.run("helm", "uninstall", "demo"); err != nil {
-		t.Fatal(err, output)
-	}
-	r.specWith()
-	r.requireField("secret/demo", "{.data.etcd-root-password}", base64.StdEncoding.EncodeToString([]byte("first")))
-}
-
-func TestClusterChart_MarksAPasswordThatMustNotReplaceThatOfRestoredData(t *testing.T) {
-	for values, marked := range map[string]bool{
-		withStore + "spec.backup.initialData=Latest": true, "spec.bootstrap.backupRef.name=a": true, "retained=true": true, withStore: false,
-	} {
+// The operator has no copy if it is not running, or if another application has a Secret with that name.
+func TestClusterChart_KeepsAPasswordThatIsOnlyInItsSecret(t *testing.T) {
+	const released, password = "test/releases/a3958ff8/etcd-cluster.tgz", "{.data.etcd-root-password}"
+	for _, taken := range []bool{false, true} {
 		r := newRelease(t, "fullnameOverride=demo")
-		if values == "retained=true" {
-			kubectl(t, "create", "secret", "generic", "demo-operator-auth", "--namespace", r.namespace)
+		r.succeeds("helm", "install", "demo", released, "--set", r.fixed)
+		want, _ := r.run("kubectl", "get", "secret/demo", "--output=jsonpath="+password)
+		if len(want) < 32 {
+			t.Fatalf("the password is %q", want)
 		}
-		r.specWith(strings.TrimSuffix(values, ","))
-		password, err := base64.StdEncoding.DecodeString(r.state("helm").Password)
-		if err != nil || len(password) < 32 || strings.HasPrefix(string(password), "provisional-") != marked {
-			t.Errorf("with %s, the password is %s: %v", values, password, err)
+		if taken {
+			r.succeeds("kubectl", "create", "secret", "generic", "demo-root", "--from-literal=password=other")
+		}
+		for range 2 {
+			r.succeeds("helm", "upgrade", "demo", clusterChart, "--set", r.fixed)
+			r.requireField("secret/demo", password, want)
+			r.requireField("etcdcluster/demo", "{..rootSecret.name}", "demo")
 		}
 	}
 }
@@ -266,9 +257,7 @@ func TestClusterChart_RendersTheSameWithEachIgnoredValue(t *testing.T) {
 	}
 	installed := newRelease(t, "fullnameOverride=demo")
 	installed.specWith()
-	// Without a stored password, each rendering would have another one.
 	fresh := newRelease(t, installed.fixed)
-	kubectl(t, "create", "secret", "generic", "demo-root", "--namespace", fresh.namespace, "--from-literal=password=first")
 	for name, c := range map[string]struct {
 		chartRelease
 		flag string

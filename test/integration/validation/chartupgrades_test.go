@@ -19,16 +19,22 @@ var chartChoices = []struct {
 	options [][2]string
 }{
 	{"{.spec.size}", [][2]string{{"replicaCount=1", "1"}, {"", "3"}, {"replicaCount=5", "5"}}},
-	{"{.spec.security.auth.mode}", [][2]string{{"auth.rbac.create=false", "Disabled"}, {"", "Enabled"}}},
+	{"{.spec.security.auth.mode}", [][2]string{{withoutAuth, "Disabled"}, {"", "Enabled"}}},
 	{"{.spec.storage.size}", [][2]string{{"persistence.size=1Gi", "1Gi"}, {"", "8Gi"}, {"spec.storage.size=2Gi", "2Gi"}}},
 	{"{.spec.config.auto-compaction-retention}", [][2]string{{"autoCompactionRetention=1h", "1h"}, {"", ""}, {"autoCompactionRetention=2h", "2h"}}},
 	{"{.spec.podTemplate.metadata.labels.team}", [][2]string{{"", ""}, {"podLabels.team=a", "a"}, {"podLabels.team=b", "b"}}},
 	{"{.spec.podTemplate.spec.tolerations[*].key}", [][2]string{{"tolerations[0].key=a", "a"}, {"", ""}}},
 	{"{.spec.security.tls.client.mode}{.spec.security.tls.client.clientCertificates}", [][2]string{
-		{"auth.client.secureTransport=false", "Disabled"}, {"auth.client.secureTransport=true", "Required"},
-		{"auth.client.secureTransport=true,auth.client.enableAuthentication=false", "RequiredDisabled"},
+		{withoutTLS, "Disabled"}, {withTLS, "Required"}, {withoutCertificates, "RequiredDisabled"},
 	}},
 }
+
+// These values also end a protection of existing data.
+const (
+	withoutAuth         = "auth.rbac.create=false,spec.security.auth.mode=Disabled"
+	withoutTLS          = "auth.client.secureTransport=false,spec.security.tls.client.mode=Disabled"
+	withoutCertificates = withTLS + ",spec.security.tls.client.clientCertificates=Disabled"
+)
 
 // chartRelease is a release of the cluster chart whose cluster is called demo.
 type chartRelease struct {

@@ -27,7 +27,7 @@ const bitnamiValues = `
 global: {imagePullSecrets: [registry], storageClass: fast}
 etcd:
   replicaCount: 5
-  auth: {rbac: {rootPassword: 12345678}}
+  auth: {rbac: {rootPassword: "12345678"}}
   persistence: {size: 20Gi, storageClass: slow, annotations: {backup: true}}
   pdb: {create: false}
   commonLabels: {app.kubernetes.io/part-of: shop, tier: 1}
@@ -72,17 +72,15 @@ func TestClusterChart_ReplacesBitnamisInAParent(t *testing.T) {
 			parent := newParent(t, "{global: {imageRegistry: mirror.example.com}, etcd: "+strings.ReplaceAll(c.values, "\t", " ")+"}",
 				"apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop-etcd}\ndata:\n  address: '"+c.reads+"'")
 			key, config, cluster := client.ObjectKey{Namespace: namespace, Name: "shop-etcd"}, &corev1.ConfigMap{}, &v1alpha1.EtcdCluster{}
-			var passwords []string
 			for _, command := range []string{"install --create-namespace", "upgrade"} {
 				output, err := ask(t, "", "helm", append(strings.Fields(command), "shop", parent, "--namespace", namespace, "--render-subchart-notes")...)
 				if err != nil || !strings.Contains(output, "no effect on the cluster: "+c.notes+".") {
 					t.Fatalf("%v: %s", err, output)
 				}
-				secret := &corev1.Secret{}
-				if err := errors.Join(api().Get(t.Context(), key, config), api().Get(t.Context(), key, cluster), client.IgnoreNotFound(api().Get(t.Context(), key, secret))); err != nil {
+				err = errors.Join(api().Get(t.Context(), key, config), api().Get(t.Context(), key, cluster))
+				if err != nil {
 					t.Fatal(err)
 				}
-				passwords = append(passwords, string(secret.Data["etcd-root-password"]))
 			}
 			if got := config.Data["address"]; got != c.want {
 				t.Errorf("the parent reads %s, want %s", got, c.want)
@@ -90,8 +88,8 @@ func TestClusterChart_ReplacesBitnamisInAParent(t *testing.T) {
 			if got := fmt.Sprint(cluster.Spec.Services.Aliases); got != c.aliases || cluster.Spec.Repository != "mirror.example.com/etcd-development/etcd" {
 				t.Errorf("the aliases are %s, and the repository is %s", got, cluster.Spec.Repository)
 			}
-			if wanted := cluster.Spec.Security.Auth.RootSecret != nil; passwords[0] != passwords[1] || (passwords[0] != "") != wanted || wanted != (name == "gateway") {
-				t.Errorf("the passwords before and after the upgrade are %q, and the spec names %v", passwords, cluster.Spec.Security.Auth.RootSecret)
+			if err := api().Get(t.Context(), key, &corev1.Secret{}); (err == nil) != (name == "gateway") {
+				t.Errorf("reading the Secret for the root password: %v", err)
 			}
 		})
 	}

@@ -1086,24 +1086,30 @@ spec:
                 x-kubernetes-validations:
                 - message: 'timeZone requires schedule: set schedule, or remove timeZone'
                   rule: '!has(self.timeZone)||has(self.schedule)'
+{{- if not .Values.admissionPolicies.install }}
                 - fieldPath: .encryption
                   message: 'backups are encrypted: keep spec.backup.encryption, or
                     add "encryption: {recipients: []}" to spec.backup to store them
                     unencrypted'
                   reason: FieldValueRequired
                   rule: has(self.encryption)||!has(oldSelf.encryption)||size(oldSelf.encryption.recipients)==0
+{{- end }}
+{{- if not .Values.admissionPolicies.install }}
                 - fieldPath: .store.s3.serverSideEncryption
                   messageExpression: '''the server encrypts backups: add "serverSideEncryption:
                     %s" to spec.backup.store.s3 to keep that, or set it to "" to use
                     the default of the bucket''.format([oldSelf.store.s3.serverSideEncryption])'
                   reason: FieldValueRequired
                   rule: '!self.?store.?s3.hasValue()||has(self.store.s3.serverSideEncryption)||!oldSelf.?store.?s3.?serverSideEncryption.hasValue()||size(oldSelf.store.s3.serverSideEncryption)==0'
+{{- end }}
+{{- if not .Values.admissionPolicies.install }}
                 - fieldPath: .secondary.store.s3.serverSideEncryption
                   messageExpression: '''the server encrypts backups: add "serverSideEncryption:
                     %s" to spec.backup.secondary.store.s3 to keep that, or set it
                     to "" to use the default of the bucket''.format([oldSelf.secondary.store.s3.serverSideEncryption])'
                   reason: FieldValueRequired
                   rule: '!self.?secondary.?store.?s3.hasValue()||has(self.secondary.store.s3.serverSideEncryption)||!oldSelf.?secondary.?store.?s3.?serverSideEncryption.hasValue()||size(oldSelf.secondary.store.s3.serverSideEncryption)==0'
+{{- end }}
               bootstrap:
                 description: |-
                   Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
@@ -3951,12 +3957,14 @@ spec:
                         ? self.roles.map(d,d.name):[]),u.roles)).map(u,u.name)])'
                       rule: '!has(self.users)||self.users.all(u,!has(u.roles)||sets.contains([''root'']+(has(self.roles)
                         ? self.roles.map(d,d.name):[]),u.roles))'
+{{- if not .Values.admissionPolicies.install }}
                     - fieldPath: .mode
                       message: 'authentication is enabled: add "mode: Enabled" to
                         spec.security.auth to keep it, or "mode: Disabled" to turn
                         it off'
                       reason: FieldValueRequired
                       rule: has(self.mode)||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
+{{- end }}
                     - fieldPath: .mode
                       message: 'users, roles and rootSecret have no effect without
                         a mode: add "mode: Enabled" to spec.security.auth, or "mode:
@@ -4341,12 +4349,14 @@ spec:
                         type: string
                     type: object
                     x-kubernetes-validations:
+{{- if not .Values.admissionPolicies.install }}
                     - fieldPath: .mode
                       message: 'the NetworkPolicy is enabled: add "mode: Enabled"
                         to spec.security.networkPolicy to keep it, or "mode: Disabled"
                         to remove it'
                       reason: FieldValueRequired
                       rule: has(self.mode)||!has(oldSelf.mode)||oldSelf.mode!='Enabled'
+{{- end }}
                     - fieldPath: .mode
                       message: 'spec.security.networkPolicy.clients and spec.security.networkPolicy.metrics
                         need a mode: add "mode: Enabled" to spec.security.networkPolicy,
@@ -4354,18 +4364,22 @@ spec:
                       optionalOldSelf: true
                       reason: FieldValueRequired
                       rule: has(self.mode)||(!has(self.clients)||oldSelf.hasValue()&&has(oldSelf.value().clients)&&oldSelf.value().clients==self.clients)&&(!has(self.metrics)||oldSelf.hasValue()&&has(oldSelf.value().metrics)&&oldSelf.value().metrics==self.metrics)
+{{- if not .Values.admissionPolicies.install }}
                     - fieldPath: .clients
                       message: 'the policy has a list of clients: keep it, or add
                         "clients: [{podSelector: {}}]" to spec.security.networkPolicy
                         to allow all pods in the namespace'
                       reason: FieldValueRequired
                       rule: has(self.clients)||!has(oldSelf.clients)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'||size(oldSelf.clients)==1&&has(oldSelf.clients[0].podSelector)&&!has(oldSelf.clients[0].namespaceSelector)&&!has(oldSelf.clients[0].podSelector.matchLabels)&&!has(oldSelf.clients[0].podSelector.matchExpressions)
+{{- end }}
+{{- if not .Values.admissionPolicies.install }}
                     - fieldPath: .metrics
                       message: 'the policy has a list of metrics: keep it, or add
                         "metrics: [{podSelector: {}}]" to spec.security.networkPolicy
                         to allow all pods in the namespace'
                       reason: FieldValueRequired
                       rule: has(self.metrics)||!has(oldSelf.metrics)||!has(self.mode)||self.mode!='Enabled'||!has(oldSelf.mode)||oldSelf.mode!='Enabled'||size(oldSelf.metrics)==1&&has(oldSelf.metrics[0].podSelector)&&!has(oldSelf.metrics[0].namespaceSelector)&&!has(oldSelf.metrics[0].podSelector.matchLabels)&&!has(oldSelf.metrics[0].podSelector.matchExpressions)
+{{- end }}
                   secretTemplate:
                     description: SecretTemplate adds labels and annotations to generated
                       Secrets, for tools such as Reflector or Reloader.
@@ -6097,12 +6111,14 @@ spec:
           reason: FieldValueForbidden
           rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&(has(self.status.clusterID)
             ? !has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''):has(self.status.conditions)&&self.status.conditions.exists(c,c.reason==''DataVolumesExist''))'
+{{- if not .Values.admissionPolicies.install }}
         - fieldPath: .spec.security.auth.rootSecret
           messageExpression: '''the root password is in Secret %s: add "rootSecret:
             {name: %s, key: %s}" to spec.security.auth to keep it, or name another
             Secret''.format([oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.?key.orValue(''password'')])'
           reason: FieldValueRequired
-          rule: self.spec.?security.?auth.?rootSecret.hasValue()||!oldSelf.spec.?security.?auth.?rootSecret.hasValue()||self.spec.?security.?auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.rootSecret.name==self.metadata.name+'-root'&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='password'
+          rule: self.spec.?security.?auth.?rootSecret.hasValue()||!oldSelf.spec.?security.?auth.?rootSecret.hasValue()||self.spec.?security.?auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.rootSecret.name==self.metadata.name+'-root'&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='password'||oldSelf.spec.security.auth.rootSecret.name==self.spec.?services.?client.?name.orValue('')&&oldSelf.spec.security.auth.rootSecret.?key.orValue('')=='etcd-root-password'
+{{- end }}
     served: true
     storage: true
     subresources:
@@ -6111,4 +6127,8 @@ spec:
         specReplicasPath: .spec.size
         statusReplicasPath: .status.memberCount
       status: {}
+{{- if .Values.admissionPolicies.install }}
+---
+{{ include "etcd-operator.protectionsPolicy" . }}
+{{- end }}
 {{- end }}

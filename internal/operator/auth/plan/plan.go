@@ -49,6 +49,7 @@ func Decide(v *state.View) *Plan {
 		for _, name := range v.Auth.OwnersDue { // The password that the user has supplied may have to be copied first.
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
+		a.Events = overwriteEvents(v.Auth)
 		a.setCondition(reporting.False, v1alpha1.ReasonLoginRefused, refused)
 	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
@@ -56,6 +57,7 @@ func Decide(v *state.View) *Plan {
 		for _, name := range v.Auth.SecretsDue {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
+		a.Events = overwriteEvents(v.Auth)
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Writing password Secrets (existing passwords are kept): "+strings.Join(v.Auth.SecretsDue, ", "))
 	case v.AwaitsPasswords():
 		a.setCondition(reporting.False, v.Auth.Problem.Reason, v.Auth.Problem.Message)
@@ -159,6 +161,9 @@ func changeAuth(v *state.View, a *Plan) {
 	}
 	if len(a.steps) > 0 {
 		a.steps = firstSteps(a.steps)
+		for i, step := range a.steps {
+			a.steps[i].FastHash = slices.Contains(v.Auth.FastHashes, step.User)
+		}
 		a.Actions = append(a.Actions, ChangeAuth{Via: authMember(v).Name, Enabled: v.Auth.Store.Enabled, Revision: v.Auth.Store.Revision, Steps: a.steps})
 		if steps := describeSteps(a.steps); steps != a.Condition.Message { // Otherwise they are being retried.
 			a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, steps)

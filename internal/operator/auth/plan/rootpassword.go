@@ -23,3 +23,11 @@ func (a *Plan) keepsRootPassword(auth state.Auth, old v1alpha1.AuthStatus) bool 
 	}
 	return !a.rootUnknown.IsZero()
 }
+
+// overwriteEvents returns an event for each copy of the root password that is being replaced.
+func overwriteEvents(auth state.Auth) (events []reporting.Event) {
+	for _, message := range auth.Overwrites {
+		events = append(events, reporting.Event{Reason: v1alpha1.ReasonRootPasswordCopied, Message: message})
+	}
+	return events
+}

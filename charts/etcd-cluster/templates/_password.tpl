@@ -1,0 +1,67 @@
+{{/* The Secret and key that the values name as the source of the root password, as JSON. It is {} if they name none. */}}
+{{- define "etcd-cluster.passwordSource" -}}
+{{- $rbac := .Values.auth.rbac }}
+{{- $source := dict }}
+{{- if $rbac.existingSecret }}
+{{- $name := toString $rbac.existingSecret }}
+{{- if contains "{{" $name }}{{ $name = tpl $name . }}{{ end }}
+{{- $source = dict "name" $name "key" ($rbac.existingSecretPasswordKey | default "etcd-root-password") }}
+{{- else if or $rbac.rootPassword (include "etcd-cluster.uncopiedPassword" .) }}
+{{- $source = dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" }}
+{{- end }}
+{{- mergeOverwrite $source ((((.Values.spec).security).auth).rootSecret | default dict) | toJson }}
+{{- end }}
+
+{{/*
+The Secret and key from which parent charts read the root password, as JSON. Without a source in the values, that is the chart's Secret,
+or the one that an existingCluster has. A parent chart may pass a context that has only Values, Chart and Release.
+*/}}
+{{- define "etcd-cluster.rootSecret" -}}
+{{- $secret := dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" }}
+{{- if .Values.existingCluster }}
+{{- $secret = include "etcd-cluster.live" . | fromJson | dig "spec" "security" "auth" "rootSecret" (dict "name" (print .Values.existingCluster "-root")) }}
+{{- end }}
+{{- include "etcd-cluster.passwordSource" . | fromJson | default $secret | toJson }}
+{{- end }}
+
+{{/* Not empty if the release has the Secret <name>. */}}
+{{- define "etcd-cluster.hasSecret" -}}
+{{- $rbac := .Values.auth.rbac }}
+{{- $own := dict "name" (include "etcd-cluster.fullname" .) "key" "etcd-root-password" | toJson }}
+{{- $isCopy := and (not .Values.existingCluster) (eq (include "etcd-cluster.rootSecret" .) $own) }}
+{{- if and (include "etcd-cluster.auth" .) (not $rbac.existingSecret) (or $rbac.rootPassword $isCopy) }}true{{ end }}
+{{- end }}
+
+{{/*
+The encoded password in the chart's Secret, if the operator has no copy of it, for example because <name>-root belongs to another
+application. The revision then has to repeat it, or Helm would remove it.
+*/}}
+{{- define "etcd-cluster.uncopiedPassword" -}}
+{{- $name := include "etcd-cluster.name" . }}
+{{- $copy := lookup "v1" "Secret" .Release.Namespace (print $name "-root") }}
+{{- $isCopied := eq (dig "metadata" "labels" "etcd.etcd.io/cluster" "" $copy) $name }}
+{{- if not (or $isCopied .Values.existingCluster (((.Values.spec).security).auth).rootSecret) }}
+{{- lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) | dig "data" "etcd-root-password" "" }}
+{{- end }}
+{{- end }}
+
+{{/*
+Keeps a root password whose source the values omit, unless the operator has been copying it to <name>-root. It prints the entry for the list of
+protections, if there is one. The arguments are the spec, the root context, the live cluster, its list, and the list on the PVCs.
+*/}}
+{{- define "etcd-cluster.checkRootSecret" -}}
+{{- $field := "security.auth.rootSecret" }}
+{{- $auth := dig "security" "auth" dict (first .) }}
+{{- $root := index . 1 }}
+{{- $live := index . 2 }}
+{{- $named := dig "spec" "security" "auth" "rootSecret" dict $live }}
+{{- $isCharts := eq (toString $named.name) (dig "metadata" "annotations" "etcd-cluster/generated-secret" "" $live) }}
+{{- if or $auth.rootSecret (ne (toString $auth.mode) "Enabled") $root.Values.existingCluster }}
+{{- else if has $field (last .) }}
+{{- fail (printf "the PVCs of EtcdCluster %[1]s have a root password that is not in Secret %[1]s-root: set %[2]sauth.rbac.existingSecret or %[2]sauth.rbac.rootPassword"
+  (include "etcd-cluster.name" $root) (include "etcd-cluster.prefix" $root)) }}
+{{- else if and $named (not $isCharts) (include "etcd-cluster.mustKeep" (list (index . 3) $field)) }}
+{{- $_ := set $auth "rootSecret" $named }}
+{{- print "kept:" $field }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,63 @@
+//go:build integration
+
+package validation
+
+import (
+	"strings"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+)
+
+// An unset variable in a templated values file leaves a value empty, and Helm then removes its default too.
+func TestClusterChart_RefusesAnEmptyValueOrUsesItsDefault(t *testing.T) {
+	want, err := helmTemplateOf(t, "{}")
+	if err != nil {
+		t.Fatal(err, want)
+	}
+	var check func(defaults map[string]any, nest func(any) any)
+	check = func(defaults map[string]any, nest func(any) any) {
+		for key, value := range defaults {
+			inside := func(inner any) any { return nest(map[string]any{key: inner}) }
+			values, _ := yaml.Marshal(inside(nil))
+			output, err := helmTemplateOf(t, string(values))
+			isNamed := err != nil && strings.Contains(output, key) && strings.Contains(output, "schema")
+			if output != want && !isNamed {
+				t.Errorf("with %s: %v: %s", values, err, output)
+			}
+			if nested, is := value.(map[string]any); is {
+				check(nested, inside)
+			}
+		}
+	}
+	check(fields(t, string(readFile(t, root+"/"+clusterChart+"/values.yaml"))), func(value any) any { return value })
+}
+
+func TestClusterChart_RefusesAWrongValueByName(t *testing.T) {
+	for values, want := range map[string]string{
+		"auth: {rbac: {rootPassword: 012345}}":                         "auth.rbac.rootPassword is not a string",
+		"auth: {rbac: {rootPassword: yes}}":                            "auth.rbac.rootPassword is not a string",
+		"auth: {rbac: {create: 'false'}}":                              "create",
+		"auth: {client: {secureTransport: 'true'}}":                    "secureTransport",
+		"persistence: {enabled: 'false'}":                              "enabled",
+		"replicaCount: three":                                          "replicaCount",
+		"version: 3.6":                                                 "version",
+		"spec: {security: {networkPolicy: {clients: [{anyone: {}}]}}}": "set spec.security.networkPolicy.mode",
+	} {
+		output, err := helmTemplateOf(t, values)
+		if err == nil || !strings.Contains(output, want) || strings.Contains(output, "executing") {
+			t.Errorf("with %s, want a rejection with %q, got %v: %s", values, want, err, output)
+		}
+	}
+	if output, _ := helmTemplateOf(t, "spec: {security: {auth: {mode: }}}"); !strings.Contains(output, "mode") {
+		t.Errorf("an empty mode leaves the cluster open: %s", output)
+	}
+}
+
+func TestClusterChart_KeepsThePasswordThatYAMLHasChanged(t *testing.T) {
+	r := newRelease(t, "fullnameOverride=demo")
+	r.specWith("auth.rbac.rootPassword=5349")
+	if output, err := r.try("", "--set-json=auth.rbac.rootPassword=5349"); err != nil {
+		t.Error(err, output)
+	}
+}
