@@ -20,9 +20,16 @@ func (s *scene) upgradeRelease(values string) {
 // upgradeReleaseWith sets no other values than the given ones.
 func (s *scene) upgradeReleaseWith(values string) {
 	s.Helper()
+	s.helmUpgrade(values, "--take-ownership", "--force-conflicts")
+}
+
+// helmUpgrade installs or upgrades the release shop of the cluster chart.
+func (s *scene) helmUpgrade(values string, flags ...string) {
+	s.Helper()
 	helm := exec.CommandContext(s.Context(), filepath.Join(root, "build", "bin", "helm"),
-		"upgrade", "shop", filepath.Join(root, "charts", "etcd-cluster"), "--install", "--take-ownership", "--force-conflicts",
+		"upgrade", "shop", filepath.Join(root, "charts", "etcd-cluster"), "--install",
 		"--kubeconfig", env.Kubeconfig, "--namespace", s.namespace, "--set", values)
+	helm.Args = append(helm.Args, flags...)
 	if output, err := helm.CombinedOutput(); err != nil {
 		s.Fatalf("helm upgrade with %s: %v: %s", values, err, output)
 	}
@@ -56,6 +63,55 @@ func (s *scene) checkHelmRelease(release string) {
 	}
 	if diff := cmp.Diff(want, s.settled().Spec); diff != "" {
 		s.Errorf("the spec differs from the values:\n%s", diff)
+	}
+	s.holds("written/then", "by "+release)
+}
+
+// The values of changed-root-password.tar.gz. They end with the key of the password.
+const (
+	passwordValues = "fullnameOverride=demo,replicaCount=1,version=3.6.18,persistence.size=1Gi," +
+		"auth.peer.secureTransport=false,auth.rbac.rootPassword="
+	earlierRootPassword = "the-earlier-password"
+	currentRootPassword = "the-current-password"
+)
+
+// prepareChangedRootPassword installs the cluster chart, and changes auth.rbac.rootPassword once.
+func (s *scene) prepareChangedRootPassword(release string) {
+	for _, password := range []string{earlierRootPassword, currentRootPassword} {
+		s.helmUpgrade(passwordValues + password)
+		s.secures("authentication is enabled")
+		s.takes("root", password, true)
+		s.secures("the password is in use")
+	}
+	s.sealed()
+	s.login = &login{"root", currentRootPassword}
+	s.put("written/then", "by "+release)
+}
+
+// checkChangedRootPassword checks that clients notice neither the upgrade of the operator nor that of the chart. It
+// does not read the Secrets, whose layout may change.
+func (s *scene) checkChangedRootPassword(release string) {
+	s.login = &login{"root", currentRootPassword}
+	s.takes("root", currentRootPassword, true)
+	token := s.token("root", currentRootPassword)
+	expectSameAccess := func(after string) {
+		s.Helper()
+		s.secures("authentication is enabled after " + after)
+		s.takes("root", currentRootPassword, true)
+		s.takes("root", earlierRootPassword, false)
+		if err := s.putWithToken(token); err != nil {
+			s.Errorf("a token from before %s: %v", after, err)
+		}
+	}
+	s.takeOver(release, func() { s.secures("authentication is enabled") })
+	expectSameAccess("the upgrade of the operator")
+
+	pods := s.readyPods()
+	s.helmUpgrade(passwordValues + currentRootPassword)
+	s.awaitStableMembers(1)
+	expectSameAccess("helm upgrade")
+	if diff := cmp.Diff(pods, s.readyPods()); diff != "" {
+		s.Errorf("the member has restarted; - before, + after helm upgrade:\n%s", diff)
 	}
 	s.holds("written/then", "by "+release)
 }

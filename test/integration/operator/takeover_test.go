@@ -68,6 +68,11 @@ var samples = []sample{
 	{"key", "key-history.tar.gz", (*scene).prepareKeyHistory, (*scene).checkKeyHistory},
 	{"tokens", "restore-with-tokens.tar.gz", (*scene).prepareRestoreWithTokens, (*scene).checkRestoreWithTokens},
 	{"chosen", "chosen-drill.tar.gz", (*scene).prepareChosenDrill, (*scene).checkChosenDrill},
+	{"encrypted", "retained-encryption.tar.gz", (*scene).prepareRetainedEncryption, (*scene).checkRetainedEncryption},
+	{"omitted", "omitted-encryption.tar.gz", (*scene).prepareOmittedEncryption, (*scene).checkOmittedEncryption},
+	{"leases", "restore-with-leases.tar.gz", (*scene).prepareRestoreWithLeases, (*scene).checkRestoreWithLeases},
+	{"lag", "lagged-archive.tar.gz", (*scene).prepareLaggedArchive, (*scene).checkLaggedArchive},
+	{"root", "changed-root-password.tar.gz", (*scene).prepareChangedRootPassword, (*scene).checkChangedRootPassword},
 }
 
 func (s sample) namespace(release string) string {

@@ -42,7 +42,7 @@ func TestObjectsOfEarlierReleases(t *testing.T) {
 				kubectl(t, "create", "namespace", had.GetNamespace())
 			}
 			t.Run(release+" "+had.GetKind()+" "+had.GetName(), func(t *testing.T) {
-				// The API server prunes a removed field when it reads the object. test/releases/breaks.txt announces this one.
+				// The API server prunes a removed field when it reads the object. a3958ff8 has removed this one.
 				unstructured.RemoveNestedField(had.Object, "status", "dropsRemovedUsers")
 				made := had.DeepCopy()
 				made.SetResourceVersion("")
