@@ -23,6 +23,9 @@ while read -r directory; do
 done < <({ git diff --name-only --diff-filter=d "$base" -- '*.go'; git ls-files --others --exclude-standard -- '*.go'; } | xargs -r dirname | sort -u)
 
 failed=0
+say "length of new Go lines"
+hack/line-length.sh || failed=1
+
 for module in "${!packages[@]}"; do
   say "golangci-lint in $module"
   read -r -a directories <<<"${packages[$module]}"
