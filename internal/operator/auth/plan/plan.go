@@ -332,17 +332,91 @@ func (a *Plan) reconcileRole(wanted state.AuthRole, found *state.AuthRole) (late
 		found = &state.AuthRole{}
 	}
 	for _, permission := range wanted.Permissions {
-		if !slices.Contains(found.Permissions, permission) {
-			a.add(state.AuthStep{Change: state.GrantPermission, Role: wanted.Name, Permission: permission})
+		granted := grantedAccess(found.Permissions, permission)
+		combined := permission
+		combined.Access = union(granted, permission.Access)
+		if combined.Access != granted {
+			a.add(grant(wanted.Name, combined))
+		}
+		if combined.Access != permission.Access {
+			later = append(later, lower(wanted, found.Permissions, permission)...)
 		}
 	}
 	for _, permission := range found.Permissions {
-		// To grant the same range again replaces what is permitted.
-		if !slices.ContainsFunc(wanted.Permissions, func(p state.Permission) bool { return sameRange(p, permission) }) {
-			later = append(later, state.AuthStep{Change: state.RevokePermission, Role: wanted.Name, Permission: permission})
+		if grantedAccess(wanted.Permissions, permission) == "" {
+			later = append(later, revoke(wanted.Name, permission))
 		}
 	}
 	return later
+}
+
+// grantedAccess returns what a list permits for exactly this range, or "". etcd can list a range several times, and
+// then permits what any of the entries does.
+func grantedAccess(permissions []state.Permission, keys state.Permission) (access state.Access) {
+	for _, permission := range permissions {
+		if sameRange(permission, keys) {
+			access = union(access, permission.Access)
+		}
+	}
+	return access
+}
+
+// union returns the access that includes both. Only the first may be empty.
+func union(first, second state.Access) state.Access {
+	if first == "" || first == second {
+		return second
+	}
+	return state.ReadWrite
+}
+
+// lower returns the steps that reduce the access to a range. A grant replaces only etcd's first entry with the same
+// start key, and otherwise adds a duplicate. So if the start key is shared, the range is revoked, which removes all of
+// its entries, and granted again. Temporary permissions keep the remaining access meanwhile. After an interruption,
+// the next reconcile revokes them like any that the spec lacks.
+func lower(role state.AuthRole, found []state.Permission, permission state.Permission) (steps []state.AuthStep) {
+	if countStartKey(found, permission.Key) == 1 && countStartKey(role.Permissions, permission.Key) == 1 {
+		return []state.AuthStep{grant(role.Name, permission)}
+	}
+	temporary := equivalentRanges(permission)
+	isDeclared := func(p state.Permission) bool { return grantedAccess(role.Permissions, p) != "" }
+	if slices.ContainsFunc(temporary, isDeclared) {
+		temporary = nil // Revoking them would remove a declared permission.
+	}
+	for _, p := range temporary {
+		steps = append(steps, grant(role.Name, p))
+	}
+	steps = append(steps, revoke(role.Name, permission), grant(role.Name, permission))
+	for _, p := range temporary {
+		steps = append(steps, revoke(role.Name, p))
+	}
+	return steps
+}
+
+func countStartKey(permissions []state.Permission, key string) (count int) {
+	for _, permission := range permissions {
+		if permission.Key == key {
+			count++
+		}
+	}
+	return count
+}
+
+// equivalentRanges returns other ranges that cover the same keys: one for the start key, and one for the rest.
+func equivalentRanges(p state.Permission) []state.Permission {
+	next := p.Key + "\x00"
+	ranges := []state.Permission{{Key: p.Key, RangeEnd: next, Access: p.Access}}
+	if p.RangeEnd != "" {
+		ranges = append(ranges, state.Permission{Key: next, RangeEnd: p.RangeEnd, Access: p.Access})
+	}
+	return ranges
+}
+
+func grant(role string, permission state.Permission) state.AuthStep {
+	return state.AuthStep{Change: state.GrantPermission, Role: role, Permission: permission}
+}
+
+func revoke(role string, permission state.Permission) state.AuthStep {
+	return state.AuthStep{Change: state.RevokePermission, Role: role, Permission: permission}
 }
 
 func sameRange(p, o state.Permission) bool {
