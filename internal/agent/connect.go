@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -41,6 +42,8 @@ type etcdAccess struct {
 	tls, login string
 	// anonymous is whether there may be no certificate to show, and doubtful whether the data of members may differ.
 	anonymous, doubtful bool
+	// external reports whether the operator does not manage this etcd and its passwords.
+	external bool
 	// memory limits the pages that its clients request.
 	memory task.Memory
 }
@@ -60,6 +63,7 @@ func (a Agent) members(t task.Task) etcdAccess {
 // source is the etcd outside.
 func (a Agent) source(t task.Task) etcdAccess {
 	p := etcdAccess{name: "the source", anonymous: true, memory: t.Memory} // Its data has to fit into the members too.
+	p.external = true
 	for n, url := range t.Source.URLs {
 		p.members = append(p.members, task.Member{Name: fmt.Sprint("endpoint-", n), URL: url})
 	}
@@ -122,22 +126,38 @@ func (p etcdAccess) connect(ctx context.Context, urls ...string) (*clientv3.Clie
 		}
 		config.TLS = settings
 	}
-	if p.login != "" {
-		for name, to := range map[string]*string{"username": &config.Username, "password": &config.Password} {
-			content, err := os.ReadFile(p.login + "/" + name)
-			if err != nil {
-				return nil, fmt.Errorf("reading the agent's etcd credentials: %w", err)
-			}
-			*to = strings.TrimSpace(string(content))
-		}
-	}
-	client, err := clientv3.New(config)
-	if p.login != "" && errors.Is(err, context.DeadlineExceeded) && hasLeader(ctx, config) {
-		config.DialTimeout = loginLimit
-		client, err = clientv3.New(config)
-	}
+	client, err := p.logIn(ctx, config)
 	if err == nil {
 		client.KV = keyscan.WithSmallPages(client, p.memory)
+	}
+	return client, err
+}
+
+// logIn returns a client that has logged in with the mounted credentials, if there are any.
+func (p etcdAccess) logIn(ctx context.Context, config clientv3.Config) (client *clientv3.Client, err error) {
+	if p.login == "" {
+		return clientv3.New(config)
+	}
+	username, errUsername := os.ReadFile(p.login + "/username")
+	password, errPassword := os.ReadFile(p.login + "/password")
+	if err := cmp.Or(errUsername, errPassword); err != nil {
+		return nil, fmt.Errorf("reading the agent's etcd credentials: %w", err)
+	}
+	passwords := []string{string(password)}
+	if p.external {
+		passwords = task.SourcePasswords(string(password))
+	}
+	config.Username = strings.TrimSpace(string(username))
+	for _, candidate := range passwords {
+		config.Password = candidate
+		client, err = clientv3.New(config)
+		if errors.Is(err, context.DeadlineExceeded) && hasLeader(ctx, config) {
+			config.DialTimeout = loginLimit
+			client, err = clientv3.New(config)
+		}
+		if !errors.Is(err, rpctypes.ErrAuthFailed) {
+			break
+		}
 	}
 	return client, err
 }

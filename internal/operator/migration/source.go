@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Etcd probes the source of a migration.
@@ -128,8 +129,11 @@ func (r *Reader) access(ctx context.Context, c resources.Cluster) (a access, fau
 		if secret == nil || len(secret.Data[corev1.BasicAuthUsernameKey]) == 0 {
 			return a, fmt.Sprintf("Secret %s in spec.migration.source.credentialsSecret does not exist, or has no username", named.Name), err
 		}
-		user := etcd.UserPassword{User: string(secret.Data[corev1.BasicAuthUsernameKey]), Password: string(secret.Data[corev1.BasicAuthPasswordKey])}
-		a.login = &etcd.Login{Version: string(secret.UID) + "/" + secret.ResourceVersion, Users: []etcd.UserPassword{user}}
+		a.login = &etcd.Login{Version: string(secret.UID) + "/" + secret.ResourceVersion}
+		user := strings.TrimSpace(string(secret.Data[corev1.BasicAuthUsernameKey]))
+		for _, password := range task.SourcePasswords(string(secret.Data[corev1.BasicAuthPasswordKey])) {
+			a.login.Users = append(a.login.Users, etcd.UserPassword{User: user, Password: password})
+		}
 	}
 	return a, "", nil
 }
