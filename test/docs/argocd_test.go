@@ -18,14 +18,6 @@ var customization = regexp.MustCompile("(?s)\n```yaml\n(data:\n  resource[.]cust
 
 // TestArgoCD runs the scripts of the page in the interpreter of Argo CD, on what the operator says of an object.
 func TestArgoCD(t *testing.T) {
-	found := customization.FindStringSubmatch(read(t, "docs/gitops.md"))
-	if found == nil {
-		t.Fatal("the page has no customization")
-	}
-	var config struct{ Data map[string]string }
-	if err := yaml.UnmarshalStrict([]byte(found[1]), &config); err != nil {
-		t.Fatal(err)
-	}
 	now := time.Date(2026, 3, 1, 10, 15, 30, 0, time.UTC)
 	says := func(ready reporting.ConditionStatus, stalled bool) []reporting.Condition {
 		return reporting.Readiness(nil, now, reporting.Condition{Status: ready, Reason: "Any", Message: "why"}, stalled)
@@ -33,7 +25,7 @@ func TestArgoCD(t *testing.T) {
 	migrated := reporting.Condition{Type: v1alpha1.ConditionMigrated, Status: reporting.False, Reason: v1alpha1.ReasonAwaitingConfirmation, Message: "joined"}
 	mirrored := reporting.Condition{Type: v1alpha1.ConditionMirrored, Status: reporting.False, Reason: v1alpha1.ReasonFollowing, Message: "follows"}
 	for _, kind := range []string{"EtcdCluster", "EtcdBackup", "EtcdRestore"} {
-		script := config.Data["resource.customizations.health.etcd.etcd.io_"+kind]
+		script := healthScript(t, kind)
 		for name, c := range map[string]struct {
 			observed        int
 			conditions      []reporting.Condition
@@ -57,6 +49,10 @@ func TestArgoCD(t *testing.T) {
 				conditions = append(conditions, map[string]any{"type": said.Type, "status": string(said.Status), "reason": said.Reason, "message": said.Message})
 			}
 			object := map[string]any{"metadata": map[string]any{"generation": 2}, "status": map[string]any{"observedGeneration": c.observed, "conditions": conditions}}
+			object["kind"] = kind
+			if kind == "EtcdBackup" && c.status == "Healthy" && name != "serves" {
+				continue // See TestArgoCD_BackupIsHealthyOnlyWhenComplete.
+			}
 			if status, message := health(t, script, object); status != c.status || message != c.message {
 				t.Errorf("%s that %s is %s: %s", kind, name, status, message)
 			}
@@ -65,6 +61,36 @@ func TestArgoCD(t *testing.T) {
 			t.Errorf("%s without a status is %s", kind, status)
 		}
 	}
+}
+
+// A later sync wave must not start before the backup that protects it.
+func TestArgoCD_BackupIsHealthyOnlyWhenComplete(t *testing.T) {
+	script := healthScript(t, "EtcdBackup")
+	for _, reason := range []reporting.Reason{v1alpha1.ReasonWaitingForSlot, v1alpha1.ReasonAgentRuns} {
+		ready := map[string]any{"type": "Ready", "status": "False", "reason": reason, "message": "why"}
+		backup := map[string]any{
+			"kind":     "EtcdBackup",
+			"metadata": map[string]any{"generation": 1},
+			"status":   map[string]any{"observedGeneration": 1, "conditions": []any{ready}},
+		}
+		if status, _ := health(t, script, backup); status != "Progressing" {
+			t.Errorf("a backup with the reason %s is %s, want Progressing", reason, status)
+		}
+	}
+}
+
+// healthScript returns the manual's health check for a kind.
+func healthScript(t *testing.T, kind string) string {
+	t.Helper()
+	found := customization.FindStringSubmatch(read(t, "docs/gitops.md"))
+	if found == nil {
+		t.Fatal("the page has no customization")
+	}
+	var config struct{ Data map[string]string }
+	if err := yaml.UnmarshalStrict([]byte(found[1]), &config); err != nil {
+		t.Fatal(err)
+	}
+	return config.Data["resource.customizations.health.etcd.etcd.io_"+kind]
 }
 
 // health is what a script says of an object, with no more of Lua than Argo CD gives it.
