@@ -92,3 +92,19 @@ func TestEnsureIdentity_CreatesOnlyAMatchingKey(t *testing.T) {
 }
 
 var at = time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)
+
+func TestRecoverManifest_WarnsOfTheOriginalsRootSecret(t *testing.T) {
+	located := &v1alpha1.EtcdBackup{}
+	located.Spec = v1alpha1.EtcdBackupSpec{Store: &v1alpha1.BackupStore{}, Agent: &v1alpha1.AgentSpec{}}
+	for _, test := range []struct {
+		name, secret string
+		warns        bool
+	}{{"twin", "demo-root", true}, {"demo", "demo-root", false}, {"twin", "own", false}} {
+		spec := `{"security":{"auth":{"mode":"Enabled","rootSecret":{"name":"` + test.secret + `"}}}}`
+		stored := storedClusters([]task.Found{foundBackup("a/demo/1/x", 9, at, spec)})
+		got, err := stored[0].manifest(located, test.name, "")
+		if err != nil || strings.Contains(strings.Join(got.notes, "\n"), "is deleted with") != test.warns {
+			t.Errorf("%+v: got the notes %q, %v", test, got.notes, err)
+		}
+	}
+}

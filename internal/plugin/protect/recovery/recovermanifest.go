@@ -160,6 +160,11 @@ func (s storedCluster) manifest(located *v1alpha1.EtcdBackup, name, identity str
 	if json.Unmarshal(s.BackupSpec.Spec, &backedUp) == nil && backedUp.Security.Auth.Mode == v1alpha1.AuthEnabled {
 		r.notes = append(r.notes, rootPasswordNote(naming.Of(r.cluster)))
 	}
+	if root := spec.Security.Auth.RootSecret; root != nil && name != s.Name && root.Name == s.Name+"-root" {
+		r.notes = append(r.notes, fmt.Sprintf(
+			"Secret %s is deleted with EtcdCluster %s if it was generated: copy it, and name the copy in %s",
+			root.Name, s.Name, "spec.security.auth.rootSecret"))
+	}
 	return r, nil
 }
 
