@@ -13,12 +13,15 @@ import (
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -37,6 +40,8 @@ type connection struct {
 	// redirect the copy to a cluster with the same name in another namespace.
 	ID               string
 	Image, Resources string
+	// Owners is the JSON of the owner references for the Role and RoleBinding in the cluster's namespace, or empty.
+	Owners string
 }
 
 func connectCommand(access *cli.Access) *cobra.Command {
@@ -57,6 +62,11 @@ func connectCommand(access *cli.Access) *cobra.Command {
 			c := naming.Of(cluster)
 			if err := to.complete(ctx, k, c, user, access.Version); err != nil {
 				return err
+			}
+			if apply { // Printed objects may go into Git, where a UID would become stale.
+				if err := to.setOwners(ctx, k, cluster, out); err != nil {
+					return err
+				}
 			}
 			var manifests strings.Builder
 			if err := template.Must(template.New("").Parse(connectionTemplate)).Execute(&manifests, to); err != nil {
@@ -108,6 +118,33 @@ func (to *connection) complete(ctx context.Context, k *cli.Client, c naming.Clus
 	}
 	to.Copy, to.ID, to.Resources = cmp.Or(to.Copy, to.Secret), naming.Hash(c.Namespace+"/"+to.Secret), string(encoded)
 	to.Image, err = imageForApplication(ctx, k, to.App, version)
+	return err
+}
+
+// setOwners ends the access when both the EtcdCluster and its generated CA are deleted. So it survives a recreation on
+// retained PVCs, and the loss of the CA's Secret. A CA from another source outlives the cluster, but that Secret does
+// not, so it cannot be the owner.
+func (to *connection) setOwners(
+	ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster, out io.Writer,
+) error {
+	if to.Secret == "" || cluster.Spec.Security.TLS.Client.Source != nil {
+		return nil
+	}
+	name := naming.Of(cluster).AuthoritySecret(state.PlaneClient)
+	ca := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
+	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, ca)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		fmt.Fprintln(out, "The access will outlive the cluster. Repeat this command when its CA is readable:", err)
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("reading Secret %s/%s: %w", cluster.Namespace, name, err)
+	}
+	owners, err := json.Marshal([]metav1.OwnerReference{
+		{APIVersion: v1alpha1.GroupVersion.String(), Kind: "EtcdCluster", Name: cluster.Name, UID: cluster.UID},
+		{APIVersion: "v1", Kind: "Secret", Name: name, UID: ca.UID},
+	})
+	to.Owners = string(owners)
 	return err
 }
 

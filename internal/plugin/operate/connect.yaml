@@ -13,13 +13,13 @@ spec:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: {{.Secret}}-for-{{.App}}, namespace: "{{.Namespace}}"}
+metadata: {name: {{.Secret}}-for-{{.App}}, namespace: "{{.Namespace}}"{{with .Owners}}, ownerReferences: {{.}}{{end}}}
 rules:
   - {apiGroups: [""], resources: [secrets], resourceNames: [{{.Secret}}], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: {{.Secret}}-for-{{.App}}, namespace: "{{.Namespace}}"}
+metadata: {name: {{.Secret}}-for-{{.App}}, namespace: "{{.Namespace}}"{{with .Owners}}, ownerReferences: {{.}}{{end}}}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{.Secret}}-for-{{.App}}}
 subjects:
   - {kind: ServiceAccount, name: {{.Copy}}-copier, namespace: "{{.App}}"}

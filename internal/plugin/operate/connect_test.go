@@ -5,6 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
 )
@@ -28,6 +33,35 @@ func TestConnect_FollowsTheSpec(t *testing.T) {
 		output, err := run(t, k, "connect --image operator:1 "+test.arguments)
 		if output = fmt.Sprint(output, err); !strings.Contains(output, test.has) || strings.Contains(output, test.lacks) {
 			t.Errorf("%s: want %q and no %q in:\n%s", test.arguments, test.has, test.lacks, output)
+		}
+	}
+}
+
+func TestConnect_OnlyAGeneratedCAOwnsTheAccess(t *testing.T) {
+	own := &v1alpha1.ClientCertificateSource{CA: &v1alpha1.CertificateSecret{Name: "own"}}
+	for name, test := range map[string]struct {
+		source         *v1alpha1.ClientCertificateSource
+		secret, flags  string
+		owners         int
+		outputContains string
+	}{
+		"generated":       {secret: "demo-client-ca", flags: " --apply", owners: 2},
+		"the user's":      {source: own, secret: "demo-client-ca", flags: " --apply"},
+		"not created yet": {secret: "other", flags: " --apply", outputContains: "will outlive"},
+		"printed for Git": {secret: "demo-client-ca"},
+	} {
+		demo := plugintest.ClusterOf("demo", 3)
+		demo.Spec.Security.TLS.Client.Source = test.source
+		ca := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: test.secret, UID: "1"}}
+		k := plugintest.ClientWith(t, demo, ca)
+		output, err := run(t, k, "connect demo --image operator:1 --from shop"+test.flags)
+		if err != nil || !strings.Contains(output, test.outputContains) || strings.Contains(output, "ownerReferences") {
+			t.Errorf("%s: got %v:\n%s", name, err, output)
+		}
+		role := &rbacv1.Role{}
+		err = k.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "demo-client-tls-for-shop"}, role)
+		if (err == nil) != (test.flags != "") || len(role.OwnerReferences) != test.owners {
+			t.Errorf("%s: the Role has the owners %v, want %d: %v", name, role.OwnerReferences, test.owners, err)
 		}
 	}
 }
