@@ -115,7 +115,7 @@ bench-catchup: ## Measure readers of a busy cluster's history, or OPERATION=watc
 		-run 'TestBenchCatchUp$(if $(OPERATION),/$(OPERATION))' -v -count 1 -parallel 2 -timeout 120m
 
 .PHONY: bench-clients
-bench-clients: ## Measure what operations cost clients in Go, Python and Node.js, a kube-apiserver, Patroni, Vault and Traefik (OPERATION=planned/replacement).
+bench-clients: ## Measure what operations cost clients in Go, Python and Node.js, a kube-apiserver, Patroni, Vault and Traefik (OPERATION=planned/replacement; OPERATION=logins for a busy client whose token is revoked).
 	@hack/bench-clients.sh "$(OPERATION)"
 
 .PHONY: bench-compare

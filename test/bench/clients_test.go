@@ -38,6 +38,7 @@ func TestBenchClients(t *testing.T) {
 		{"slow_follower", func(b *clientBench) { b.slowDisk("slow_follower", false) }},
 		{"migration", (*clientBench).migration},
 		{"certificate", (*clientBench).certificate},
+		{"logins", (*clientBench).logins},
 	} {
 		t.Run(group.name, func(t *testing.T) {
 			group.run(&clientBench{Target: clients.Target{Kubernetes: live.Connect(t), Name: "demo"}, t: t, figures: &figures})

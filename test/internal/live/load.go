@@ -34,6 +34,9 @@ const (
 
 // Load sends small writes through the client Service at a fixed rate. It is an open loop: a slow or failed write does not delay the next one.
 type Load struct {
+	// interval is the time between two batches of writes, and timeout the deadline of each write.
+	interval, timeout time.Duration
+
 	clients []*clientv3.Client
 	cancel  context.CancelFunc
 	running sync.WaitGroup
@@ -45,6 +48,7 @@ type Load struct {
 	began          time.Time
 	failedBySecond map[int]int
 	acceptedSince  time.Time
+	gaps           gapMeter
 }
 
 // loadKey is the lower bound of a key's version and modification revision, given the acknowledged writes.
@@ -68,18 +72,36 @@ func (r LoadResult) FailedPercent() float64 { return 100 * float64(r.Failed) / f
 // with the same number of clients. The clients reconnect through the Service with etcd's default backoff. Run only one Load on a cluster at a time.
 func (k *Kubernetes) StartLoad(cluster string, rate int) *Load {
 	k.T.Helper()
-	k.RequireLocal("a client that outlives pods")
-	ctx, cancel := context.WithCancel(context.Background())
-	l := &Load{cancel: cancel, failures: map[string]int{}, failedBySecond: map[int]int{}}
-	k.T.Cleanup(l.Close)
+	l := k.newLoad(loadInterval, loadTimeout)
 	l.connect(k, cluster)
+	l.start(k, rate)
+	return l
+}
+
+// newLoad returns a Load without clients, which is closed when the test ends.
+func (k *Kubernetes) newLoad(interval, timeout time.Duration) *Load {
+	k.T.Helper()
+	k.RequireLocal("a client that outlives pods")
+	l := &Load{
+		interval: interval, timeout: timeout, cancel: func() {},
+		failures: map[string]int{}, failedBySecond: map[int]int{},
+	}
+	k.T.Cleanup(l.Close)
+	return l
+}
+
+// start begins to send rate writes per second through the connected clients.
+func (l *Load) start(k *Kubernetes, rate int) {
+	k.T.Helper()
 	k.Eventually("reading the keys of the load", time.Minute, func(ctx context.Context) (err error) {
 		l.keys, err = l.readKeys(ctx)
 		return err
 	})
+	ctx, cancel := context.WithCancel(context.Background())
+	l.cancel = cancel
 	l.began = time.Now()
+	l.gaps = gapMeter{last: l.began}
 	l.running.Go(func() { l.send(ctx, rate) })
-	return l
 }
 
 // connect opens connections to the Service until every voting member has its share, and closes the surplus.
@@ -154,7 +176,7 @@ func dialFromControlPlane(ctx context.Context, address string) (connection net.C
 // send starts each batch when it is due, and catches up if this process was delayed.
 func (l *Load) send(ctx context.Context, rate int) {
 	value, sent := strings.Repeat("x", loadValueSize), 0
-	for elapsed := loadInterval; ; elapsed += loadInterval {
+	for elapsed := l.interval; ; elapsed += l.interval {
 		due := l.began.Add(elapsed)
 		if time.Sleep(time.Until(due)); ctx.Err() != nil {
 			return
@@ -167,7 +189,7 @@ func (l *Load) send(ctx context.Context, rate int) {
 }
 
 func (l *Load) write(etcd *clientv3.Client, key, value string, due time.Time) {
-	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), l.timeout)
 	defer cancel()
 	response, err := etcd.Put(ctx, key, value)
 	ended := time.Now()
@@ -183,6 +205,7 @@ func (l *Load) write(etcd *clientv3.Client, key, value string, due time.Time) {
 		return
 	}
 	l.keys[key] = loadKey{version: l.keys[key].version + 1, revision: max(l.keys[key].revision, response.Header.Revision)}
+	l.gaps.acknowledge(ended)
 	if l.acceptedSince.IsZero() {
 		l.acceptedSince = ended
 	}
@@ -194,6 +217,20 @@ func (l *Load) AcceptedSince() time.Time {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
 	return l.acceptedSince
+}
+
+// LongestGap returns the longest time without an acknowledged write since the start, or since [Load.ResetGaps].
+func (l *Load) LongestGap() Gap {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	return l.gaps.longestAt(time.Now())
+}
+
+// ResetGaps discards the gaps that have ended.
+func (l *Load) ResetGaps() {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.gaps.longest = 0
 }
 
 // Stop ends the load, waits for the writes in flight, and returns the result. The clients stay connected.
