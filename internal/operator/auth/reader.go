@@ -316,6 +316,9 @@ func (r *Reader) queryStore(ctx context.Context, recorded state.Report, a *State
 		if r.Now().Sub(a.askedAt).Abs() < askAuthEvery {
 			return auth
 		}
+		if a.askedAt.IsZero() && len(a.Roles) > 0 {
+			question = rereadRoles(question)
+		}
 	}
 	store, err := r.Etcd.ReadAuth(ctx, address, question)
 	if auth.Enforced = store.Enabled || etcd.IsLoginRefused(err); err != nil {
@@ -332,6 +335,16 @@ func (r *Reader) queryStore(ctx context.Context, recorded state.Report, a *State
 	}
 	auth.Known, auth.Store = true, store
 	return auth
+}
+
+// rereadRoles returns a question that reads the roles at an unchanged revision, without verifying the passwords again.
+// It is asked once after the operator starts, because earlier releases recorded roles with excess access as matching.
+func rereadRoles(question etcd.AuthQuestion) etcd.AuthQuestion {
+	proven := map[string]state.Proof{}
+	for user := range question.Passwords {
+		proven[user] = state.ProofTaken
+	}
+	return etcd.AuthQuestion{Passwords: question.Passwords, Proven: proven, ProvenAt: question.UpToDateRevision}
 }
 
 // PasswordProblem says that a Secret of someone else's has no password for a user.
