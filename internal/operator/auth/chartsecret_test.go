@@ -192,6 +192,17 @@ func TestRootPassword_StaysInTheChartsSecretIfTheOtherNameIsTaken(t *testing.T) 
 	}
 }
 
+func TestRootPassword_OfStoredSecretsThatDifferIsTheVerifiedOne(t *testing.T) {
+	for revision, want := range map[int64]string{0: "saved", 7: "in the chart's"} {
+		f := newChartFixture(t, "shop", chartCopy("in the chart's"), ownRoot("kubectl", "password", "saved"))
+		f.cluster.Status.Auth = &v1alpha1.AuthStatus{Revision: revision}
+		got := f.settle().Passwords[state.RootUser]
+		if stored := string(f.secret("demo-root").Data["password"]); got != want || stored != want {
+			t.Errorf("with the verified revision %d, the password is %q, and demo-root has %q", revision, got, stored)
+		}
+	}
+}
+
 func TestRootPassword_GetsAFastHashOnlyWhileItIsRecordedAsGenerated(t *testing.T) {
 	hasFastHash := func(f *passwordFixture) bool { return slices.Contains(f.settle().FastHashes, state.RootUser) }
 	f := newChartFixture(t, "")

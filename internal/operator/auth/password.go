@@ -46,7 +46,7 @@ func passwordIn(secret *corev1.Secret, key string) password {
 	if !usable([]byte(text)) {
 		return password{}
 	}
-	if _, recorded := secret.Annotations[naming.AnnotationGeneratedPassword]; !recorded {
+	if !hasRecord(secret) {
 		return password{text: text, generated: wasGeneratedWithoutRecord(secret, key)}
 	}
 	return password{text: text, generated: isRecordedAsGenerated(secret, text)}
@@ -60,6 +60,10 @@ func (p password) recordOn(secret *corev1.Secret) {
 		record = digest(p.text)
 	}
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, naming.AnnotationGeneratedPassword, record)
+}
+
+func hasRecord(secret *corev1.Secret) bool {
+	return metav1.HasAnnotation(secret.ObjectMeta, naming.AnnotationGeneratedPassword)
 }
 
 func isRecordedAsGenerated(secret *corev1.Secret, text string) bool {

@@ -338,7 +338,7 @@ func (r *Reader) queryStore(ctx context.Context, recorded state.Report, a *State
 }
 
 // rereadRoles returns a question that reads the roles at an unchanged revision, without verifying the passwords again.
-// It is asked once after the operator starts, because earlier releases recorded roles with excess access as matching.
+// It is used once after the operator starts, because earlier releases recorded roles with excess access as matching.
 func rereadRoles(question etcd.AuthQuestion) etcd.AuthQuestion {
 	proven := map[string]state.Proof{}
 	for user := range question.Passwords {

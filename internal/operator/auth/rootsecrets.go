@@ -3,6 +3,7 @@ package auth
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -43,7 +44,7 @@ func readRootSecrets(ctx context.Context, live client.Reader, c resources.Cluste
 		}
 	}
 	// Helm writes its Secret before the EtcdCluster, so the spec may name a copy.
-	if HasChartSecret(c) && isCopy(s.chart) && s.taken.IsZero() {
+	if HasChartSecret(c) && isCopy(s.chart) && s.taken.IsZero() && !s.wasOnlyInChart(c) {
 		s.isOwn = true
 	}
 	if s.isOwn {
@@ -55,6 +56,16 @@ func readRootSecrets(ctx context.Context, live client.Reader, c resources.Cluste
 	}
 	s.password = passwordIn(s.source, s.from.Key)
 	return s, err
+}
+
+// wasOnlyInChart migrates Secrets that were stored with different passwords, when the chart's took precedence. It
+// reports whether etcd has accepted that one, so that it must be copied to <cluster>-root once.
+func (s rootSecrets) wasOnlyInChart(c resources.Cluster) bool {
+	if s.own == nil || hasRecord(s.own) || c.Status.Auth == nil || c.Status.Auth.Revision == 0 {
+		return false
+	}
+	inChart := valueOf(s.chart, chartPasswordKey)
+	return !slices.Contains([]string{"", valueOf(s.own, ownKey(s.own)), valueOf(s.own, chartPasswordKey)}, inChart)
 }
 
 // forOwn returns the password that <cluster>-root must get, and whether that Secret needs a write. If the source is
