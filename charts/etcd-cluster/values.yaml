@@ -23,7 +23,7 @@ auth:
     existingSecretPasswordKey: etcd-root-password
   client:
     # -- (bool) Require TLS from clients. Their certificate and the CA are in the Secret `<name>-client-tls`.
-    # @default -- `false`; an upgrade [turns TLS off](#rollbacks-and-omitted-values) only if you set it
+    # @default -- `false`; for existing data, it can [only turn TLS on](#rollbacks-and-omitted-values)
     secureTransport: null
     # -- (bool) With TLS, require a client certificate. Bitnami's default is `false`.
     # @default -- `true`; an `existingCluster` keeps its setting

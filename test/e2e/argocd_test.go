@@ -232,6 +232,16 @@ var _ = Describe("With Argo CD", Label("argocd"), localOnly, func() {
 		Eventually(passwords, patience, "1s").Should(HaveEach("second"))
 		etcdctlAsRoot(g.Kubernetes, "shop-etcd", "http", "second", "get", "key")
 
+		By("reverting a password from Git")
+		g.commit("values.yaml", values("auth: {rbac: {rootPassword: reverted}}"))
+		g.await("Succeeded")
+		Eventually(passwords, patience, "1s").Should(HaveEach("reverted"))
+		g.git("revert --no-edit HEAD")
+		g.await("Succeeded")
+		Eventually(passwords, patience, "1s").Should(HaveEach("reverted"))
+		Consistently(passwords, "15s", "1s").Should(HaveEach("reverted"))
+		Expect(g.argo.Shell(g.onApplication("get --output jsonpath={.status.sync.status}"))).To(Equal("Synced"))
+
 		By("deleting the Application of a protected cluster that has its password from Git")
 		g.commit("values.yaml", values("auth: {rbac: {rootPassword: third}}"))
 		g.await("Succeeded")

@@ -128,7 +128,7 @@ func render(values string) facts {
 	for _, document := range documents {
 		object := &unstructured.Unstructured{}
 		check(yaml.Unmarshal([]byte(document), object))
-		if object.GetAnnotations()["etcd-cluster/generated"] != "" {
+		if object.GetAnnotations()["etcd-cluster/generated"] == "true" {
 			object.Object["data"] = "random"
 		}
 		f.add(object.GetKind(), object.Object)

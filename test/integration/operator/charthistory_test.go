@@ -33,7 +33,7 @@ var chartHistorySample = []string{
 }
 
 // chartLimits are the exceptions to the invariants. The chart's README has the same list.
-var chartLimits = []string{limitReleased, limitSwitches, limitPruning, limitAtomic}
+var chartLimits = []string{limitReleased, limitSwitches, limitPruning, limitAtomic, limitModes, limitPolicies}
 
 const (
 	limitReleased = "A revision of an earlier chart states which protections are off, so applying it again ends them."
@@ -41,6 +41,11 @@ const (
 	limitPruning  = "`kubectl apply` deletes nothing, so `<name>` keeps its last password after a move to " +
 		"`existingSecret`."
 	limitAtomic = "A failed upgrade may already have set its root password, which the rollback does not change."
+	// Because of these two, no step patches a mode, and the policies are always installed.
+	limitModes = "Each revision states `auth.mode` and `tls.client.mode`, so drift correction reverts a change of " +
+		"them with kubectl, and Helm 4 reports a conflict."
+	limitPolicies = "Without the operator's admission policies, the API server refuses a revision that omits a " +
+		"protection, also in a rollback."
 )
 
 // historyStep is one thing that a user does with a release.
