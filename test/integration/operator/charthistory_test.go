@@ -132,12 +132,12 @@ func (p historyPrefix) continuations() (longer []historyPrefix) {
 	return longer
 }
 
-// generateHistories returns all histories of three steps, and some random ones of eight.
+// generateHistories returns all histories of up to three steps, and some random ones of eight.
 func generateHistories(random *rand.Rand) (names []string) {
 	const randomPerStart, randomSteps = 4, 8
 	for _, name := range slices.Sorted(maps.Keys(historyStarts)) {
 		installed := historyPrefix{start: historyStarts[name]}
-		var histories []historyPrefix
+		histories := installed.continuations()
 		for _, second := range installed.continuations() {
 			histories = append(histories, second.continuations()...)
 		}
@@ -181,15 +181,18 @@ func runHistory(t *testing.T, name string) {
 		t.Fatalf("the history %s has an unknown start", name)
 	}
 	r := installRelease(t, start)
-	r.checkInvariants()
-	for r.step = range strings.SplitSeq(filepath.Base(name), ",") {
+	steps := strings.Split(filepath.Base(name), ",")
+	for _, step := range steps {
+		// In the sweeps, the beginning of a short history is a history too, which ends with a backup.
+		r.checkInvariants(len(steps) > 2)
+		r.step = step
 		i := slices.IndexFunc(historySteps, func(step historyStep) bool { return step.name == r.step })
 		if i < 0 {
 			t.Fatalf("there is no step %s", r.step)
 		}
 		historySteps[i].run(r)
-		r.checkInvariants()
 	}
+	r.checkInvariants(true)
 }
 
 func TestChartHistory_LimitsAreInTheREADME(t *testing.T) {

@@ -99,7 +99,7 @@ func (r *chartRelease) mayEnd(field string) bool {
 	return false
 }
 
-func (r *chartRelease) checkInvariants() {
+func (r *chartRelease) checkInvariants(withBackup bool) {
 	r.Helper()
 	r.checkProtections()
 	r.findPassword()
@@ -110,8 +110,9 @@ func (r *chartRelease) checkInvariants() {
 		r.eventually("the cluster is ready with that password", walkPatience, r.isReady)
 	}
 	r.checkData()
-	r.checkBackup()
-	// The backup has given the operator time for a late change.
+	if withBackup {
+		r.checkBackup() // This also gives the operator time for a late change.
+	}
 	r.checkAccess()
 	r.rolledBackOver = nil
 	r.mayHaveSet = ""

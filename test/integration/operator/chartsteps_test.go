@@ -228,7 +228,7 @@ func (r *chartRelease) reinstallFromBackups() {
 	} else {
 		r.mustDeploy(revision)
 	}
-	r.checkInvariants()
+	r.checkInvariants(true)
 	r.uninstall()
 	r.eventually("the PVCs are deleted", patience, func() error {
 		if pvcs := r.claims(); len(pvcs) > 0 {
