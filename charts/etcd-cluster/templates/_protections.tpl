@@ -68,6 +68,8 @@ so for a cluster that has no checked list yet, and from then on. The arguments a
 {{- end }}
 {{- end }}
 {{- $fields := list }}
-{{- range $records }}{{ $fields = concat $fields (.protections | default list) (list (ternary "" "backup.encryption" (empty .encryptsBackups))) }}{{ end }}
+{{- range $records }}
+{{- $fields = concat $fields (.protections | default list) (list (and .encryptsBackups "backup.encryption") (and .users "security.auth.mode")) }}
+{{- end }}
 {{- toJson $fields }}
 {{- end }}

@@ -53,8 +53,8 @@ func serverEncrypts(store v1alpha1.BackupStore) bool {
 	return store.S3 != nil && store.S3.ServerSideEncryption != ""
 }
 
-// chartAllowsPlainBackups reports whether the cluster chart has checked that its values may omit the encryption. A
-// rollback to such a revision ends the encryption.
-func (c Cluster) chartAllowsPlainBackups() bool {
-	return slices.Contains(strings.Fields(c.Annotations[naming.AnnotationChartProtections]), "plainBackups")
+// chartLists reports whether the cluster chart's list of protections has an entry.
+func (c Cluster) chartLists(entry string) bool {
+	list := strings.ReplaceAll(c.Annotations[naming.AnnotationChartProtections], "kept:", "")
+	return slices.Contains(strings.Fields(list), entry)
 }

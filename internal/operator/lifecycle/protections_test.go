@@ -5,9 +5,11 @@ import (
 	"slices"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
 
 func protectionsOf(t *testing.T, manifest string) []string {
@@ -53,5 +55,22 @@ spec:
     networkPolicy: {mode: Enabled, clients: [{podSelector: {}}]}
   backup: {encryption: {recipients: []}, store: {s3: {bucket: a}}}`); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+// Drift correction recreates a deleted EtcdCluster from the stored revision, without what kubectl has added.
+func TestRecord_LetsARevisionEndOnlyTheEncryptionThatTheChartHasListed(t *testing.T) {
+	for list, stays := range map[string]bool{"checked backup.encryption": false, "checked plainBackups": true} {
+		cluster := &v1alpha1.EtcdCluster{}
+		cluster.Annotations = map[string]string{naming.AnnotationChartProtections: list}
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Encryption: &v1alpha1.BackupEncryption{Recipients: []string{"a"}}}
+		pvc := &corev1.PersistentVolumeClaim{}
+		pvc.Annotations = map[string]string{naming.AnnotationRecord: Of(cluster).RecordFor(pvc)}
+
+		cluster.Annotations[naming.AnnotationChartProtections] = "checked plainBackups"
+		cluster.Spec.Backup.Encryption = nil
+		if got := Of(cluster).encryptsBackups(recordOn(pvc)); got != stays {
+			t.Errorf("after the list %q, encryptsBackups is %v", list, got)
+		}
 	}
 }

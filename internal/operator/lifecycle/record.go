@@ -30,6 +30,9 @@ type Record struct {
 	SizeClass   v1alpha1.SizeClass        `json:"sizeClass,omitempty"`
 	// EncryptsBackups is status.encryptsBackups.
 	EncryptsBackups bool `json:"encryptsBackups,omitempty"`
+	// EncryptsOutsideChart reports that the encryption was added to a release of the cluster chart with another tool.
+	// No revision of that release then ends it by omitting it.
+	EncryptsOutsideChart bool `json:"encryptsOutsideChart,omitempty"`
 	// Protections are the fields of the spec that protect the data. The cluster chart reads them before it installs a
 	// release on these PVCs.
 	Protections []string `json:"protections,omitempty"`
@@ -64,6 +67,10 @@ func (c Cluster) RecordFor(pvc *corev1.PersistentVolumeClaim) string {
 		record.InheritsMesh = mode == v1alpha1.MeshInherited
 	}
 	record.EncryptsBackups = c.encryptsBackups(record)
+	if spec := c.Spec.Backup; spec != nil && spec.Encryption != nil {
+		isUnlisted := c.chartLists("checked") && !c.chartLists("backup.encryption")
+		record.EncryptsOutsideChart = record.EncryptsBackups && isUnlisted
+	}
 	text, _ := json.Marshal(record) //nolint:errchkjson // It has only strings and numbers.
 	return strings.TrimPrefix(string(text), "{}")
 }
@@ -73,7 +80,8 @@ func (c Cluster) encryptsBackups(record Record) bool {
 	if spec := c.Spec.Backup; spec != nil && spec.Encryption != nil {
 		return len(spec.Encryption.Recipients) > 0
 	}
-	if c.chartAllowsPlainBackups() {
+	// The cluster chart has checked that this revision may omit the encryption, so a rollback to it ends that.
+	if c.chartLists("plainBackups") && !record.EncryptsOutsideChart {
 		return false
 	}
 	return c.Status.EncryptsBackups || record.EncryptsBackups

@@ -3,6 +3,9 @@
 package validation
 
 import (
+	"bytes"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -59,5 +62,24 @@ func TestClusterChart_KeepsThePasswordThatYAMLHasChanged(t *testing.T) {
 	r.specWith("auth.rbac.rootPassword=5349")
 	if output, err := r.try("", "--set-json=auth.rbac.rootPassword=5349"); err != nil {
 		t.Error(err, output)
+	}
+}
+
+// A copy of the chart uses an API group that the server does not have.
+func TestClusterChart_AsksForTheOperatorBeforeAnyLookup(t *testing.T) {
+	parent := newParent(t, "etcd: {enabled: true}", `# {{ include "etcd.secretName" .Subcharts.etcd }}`)
+	templates, _ := filepath.Glob(filepath.Join(parent, "charts", "etcd-cluster", "templates", "*.*"))
+	for _, file := range templates {
+		text := bytes.ReplaceAll(readFile(t, file), []byte("etcd.etcd.io/v1alpha1"), []byte("missing.example.com/v1"))
+		if err := os.WriteFile(file, text, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, values := range []string{"", "etcd.existingCluster=demo", "etcd.auth.rbac.create=false"} {
+		output, err := newRelease(t, "").run("helm", "install", "shop", parent, "--set", values)
+		isPlain := strings.Contains(output, "operator is not installed") && !strings.Contains(output, "executing")
+		if err == nil || !isPlain {
+			t.Errorf("with %q: %v: %s", values, err, output)
+		}
 	}
 }
