@@ -34,13 +34,15 @@ or the one that an existingCluster has. A parent chart may pass a context that h
 
 {{/*
 The encoded password in the chart's Secret, if the operator has no copy of it, for example because <name>-root belongs to another
-application. The revision then has to repeat it, or Helm would remove it.
+application, or if the cluster is paused and the operator would not put it back. The revision then has to repeat it, or Helm would remove it.
 */}}
 {{- define "etcd-cluster.uncopiedPassword" -}}
 {{- $name := include "etcd-cluster.name" . }}
 {{- $copy := lookup "v1" "Secret" .Release.Namespace (print $name "-root") }}
 {{- $isCopied := eq (dig "metadata" "labels" "etcd.etcd.io/cluster" "" $copy) $name }}
-{{- if not (or $isCopied .Values.existingCluster (((.Values.spec).security).auth).rootSecret) }}
+{{- $spec := (include "etcd-cluster.live" . | fromJson).spec }}
+{{- $staysEmpty := and ($spec).paused (eq (toString (((($spec).security).auth).rootSecret).name) (include "etcd-cluster.fullname" .)) }}
+{{- if not (or (and $isCopied (not $staysEmpty)) .Values.existingCluster (((.Values.spec).security).auth).rootSecret) }}
 {{- lookup "v1" "Secret" .Release.Namespace (include "etcd-cluster.fullname" .) | dig "data" "etcd-root-password" "" }}
 {{- end }}
 {{- end }}

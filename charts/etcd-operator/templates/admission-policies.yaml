@@ -221,7 +221,8 @@ spec:
     # The cluster chart's root password is written only into a new Secret, or into one that the chart has marked as generated.
     - name: chartPassword
       expression: >-
-        object.type == 'Opaque' && has(object.data) && size(object.data) == 1 && 'etcd-root-password' in object.data
+        object.type == 'Opaque' && has(object.data) && 'etcd-root-password' in object.data
+        && object.data.all(key, key == 'etcd-root-password' || oldObject != null && oldObject.?data[?key] == object.data[?key])
         && object.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true'
         && (oldObject == null || oldObject.metadata.?annotations[?'etcd-cluster/generated'].orValue('') == 'true')
     - name: tokenKey

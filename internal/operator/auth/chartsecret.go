@@ -3,6 +3,7 @@ package auth
 import (
 	"context"
 	"fmt"
+	"maps"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -55,7 +56,10 @@ func writeChartSecret(ctx context.Context, w *kube.Writer, c resources.Cluster, 
 		secret = &corev1.Secret{Type: corev1.SecretTypeOpaque, ObjectMeta: c.Names().Meta(name, c.Names().KeptLabels())}
 	}
 	metav1.SetMetaDataAnnotation(&secret.ObjectMeta, chartCopyAnnotation, "true")
-	secret.Data = map[string][]byte{chartPasswordKey: []byte(secrets.password.text)}
+	data := map[string][]byte{}
+	maps.Copy(data, secret.Data)
+	data[chartPasswordKey] = []byte(secrets.password.text)
+	secret.Data = data
 	secrets.password.recordOn(secret)
 	if err := w.WriteSecret(ctx, secret, secrets.chart); err != nil {
 		return err

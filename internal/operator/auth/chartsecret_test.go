@@ -54,6 +54,12 @@ func chartCopy(password string) *corev1.Secret {
 	return secret
 }
 
+func chartValue(password string) *corev1.Secret {
+	secret := chartCopy(password)
+	secret.Annotations["etcd-cluster/generated"] = "false"
+	return secret
+}
+
 // passwordFixture is a cluster with authentication and its Secrets.
 type passwordFixture struct {
 	*testing.T
@@ -147,6 +153,10 @@ func TestRootPassword_IsCopiedFromItsSource(t *testing.T) {
 		"a missing Secret of the chart": {
 			source: "shop", want: "current", secrets: []*corev1.Secret{ownRoot(user, "password", "current")},
 		},
+		"rootPassword of a refused upgrade": {
+			want: "given", event: "edit the chart value auth.rbac.rootPassword",
+			secrets: []*corev1.Secret{chartValue("given"), ownRoot(user, "password", "retired")},
+		},
 		"only the copy": {want: "current", secrets: []*corev1.Secret{chartCopy("current")}},
 		"stored under from-values": {
 			want:    "given",
@@ -184,11 +194,13 @@ func TestRootPassword_IsCopiedFromItsSource(t *testing.T) {
 }
 
 func TestRootPassword_StaysInTheChartsSecretIfTheOtherNameIsTaken(t *testing.T) {
-	f := newChartFixture(t, "shop", chartCopy("current"), secretWith("demo-root", "password", "another application's"))
-	a := f.settle()
-	theirs := string(f.secret("demo-root").Data["password"])
-	if a.Passwords[state.RootUser] != "current" || !a.Problem.IsZero() || theirs != "another application's" {
-		t.Errorf("got %+v with %q, and demo-root has %q", a.Auth, a.Passwords, theirs)
+	for _, source := range []string{"shop", ""} {
+		f := newChartFixture(t, source, chartCopy("current"), secretWith("demo-root", "password", "another's"))
+		a := f.settle()
+		theirs := string(f.secret("demo-root").Data["password"])
+		if a.Passwords[state.RootUser] != "current" || !a.Problem.IsZero() || theirs != "another's" {
+			t.Errorf("got %+v with %q, and demo-root has %q", a.Auth, a.Passwords, theirs)
+		}
 	}
 }
 

@@ -43,19 +43,35 @@ func readRootSecrets(ctx context.Context, live client.Reader, c resources.Cluste
 			return s, err
 		}
 	}
-	// Helm writes its Secret before the EtcdCluster, so the spec may name a copy.
-	if HasChartSecret(c) && isCopy(s.chart) && s.taken.IsZero() && !s.wasOnlyInChart(c) {
+	switch mayUseOwn := s.isOwn || HasChartSecret(c); {
+	case mayUseOwn && s.chartIsSource(c):
+		s.isOwn = false
+		s.from = chartSecret(c)
+		s.source = s.chart
+	case mayUseOwn:
 		s.isOwn = true
-	}
-	if s.isOwn {
 		s.from = v1alpha1.AuthPasswordSecret{Name: names.DefaultRootSecret(), Key: ownKey(s.own)}
 		s.source = s.own
-	} else {
+	default:
 		s.from = names.RootPassword()
 		s.source, err = reader.Secret(ctx, c, s.from.Name)
 	}
 	s.password = passwordIn(s.source, s.from.Key)
 	return s, err
+}
+
+// chartIsSource reports whether the chart's Secret is the source, if the spec names no other. The Secret itself says
+// so, because tools write it before the EtcdCluster, whose update may be refused.
+func (s rootSecrets) chartIsSource(c resources.Cluster) bool {
+	switch {
+	case s.chart == nil:
+		return false
+	case !isCopy(s.chart):
+		return HasChartSecret(c) || s.chart.Annotations[chartCopyAnnotation] == "false"
+	case !s.taken.IsZero():
+		return valueOf(s.chart, chartPasswordKey) != ""
+	}
+	return HasChartSecret(c) && s.wasOnlyInChart(c)
 }
 
 // wasOnlyInChart migrates Secrets that were stored with different passwords, when the chart's took precedence. It
@@ -96,6 +112,7 @@ func (r *Reader) readRootPassword(ctx context.Context, c resources.Cluster, a *S
 	if err != nil {
 		return err
 	}
+	a.RootSecret = s.from.Name
 	if s.isOwn {
 		a.addOwnPassword(c, state.RootUser, s.own, s.taken)
 	} else {

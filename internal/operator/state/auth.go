@@ -39,6 +39,8 @@ type Auth struct {
 	SecretsDue []string
 	// OwnersDue are the ones among them that need no new password: only another owner, other labels, or a copy of the password.
 	OwnersDue []string
+	// RootSecret is the Secret that is the source of the root password.
+	RootSecret string
 	// GeneratedRoot is the Secret with the root password if the operator has generated that password, and otherwise empty.
 	GeneratedRoot string
 	// Overwrites has a message for each Secret that is due because its copy of the root password differs.

@@ -88,7 +88,7 @@ func (v *View) unresponsiveProblem(m *MemberView) reporting.Problem {
 	case m.Pod.DrainedToDefragment:
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s does not respond while it defragments its database", m.Name)}
 	case m.Status.Refused:
-		return reporting.Problem{Reason: v1alpha1.ReasonLoginRefused, Message: LoginRefusedMessage(m)}
+		return reporting.Problem{Reason: v1alpha1.ReasonLoginRefused, Message: v.LoginRefusedMessage(m)}
 	case v.RejectsSourceTokens(m):
 		return reporting.Problem{Reason: v1alpha1.ReasonNotAnswering, Message: fmt.Sprintf("member %s rejects the source's tokens: %s. "+
 			"If the source issues simple tokens, set spec.security.auth.tokens.type to Simple. "+
@@ -144,8 +144,13 @@ func (v *View) DueWithoutNode(m *MemberView) time.Time {
 }
 
 // LoginRefusedMessage describes a member that rejects the operator's login.
-func LoginRefusedMessage(m *MemberView) string {
-	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into the Secret in spec.security.auth.rootSecret; restored data has the one from the time of the backup", m.Name, m.Status.Error)
+func (v *View) LoginRefusedMessage(m *MemberView) string {
+	secret := "the Secret in spec.security.auth.rootSecret"
+	if v.Auth.Wanted && v.Auth.RootSecret != "" {
+		secret = "Secret " + v.Auth.RootSecret
+	}
+	return fmt.Sprintf("member %s rejects the operator's login: %s. Put the root password into %s; "+
+		"restored data has the one from the time of the backup", m.Name, m.Status.Error, secret)
 }
 
 // Commands returns the commands that messages about the cluster can advise.

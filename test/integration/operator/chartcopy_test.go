@@ -12,7 +12,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 )
 
-// The release has moved from Helm to a tool that does not apply the chart's Secret, but still has Helm's annotations.
 func TestChartSecret_IsRepairedWithoutARestart(t *testing.T) {
 	t.Parallel()
 	r := installRelease(t, historyStart{released: true})
@@ -23,13 +22,16 @@ func TestChartSecret_IsRepairedWithoutARestart(t *testing.T) {
 	r.checkInvariants(false)
 
 	r.step = "edit"
-	r.must(r.kubectl("", "patch", "secret/demo", "--patch", `{"stringData": {"`+chartKey+`": "edited"}}`))
+	r.must(r.kubectl("", "patch", "secret/demo", "--patch", `{"stringData": {"`+chartKey+`": "edited", "b": "c"}}`))
 	r.earlier = append(r.earlier, "edited")
 	r.checkInvariants(false)
 	r.tells(v1alpha1.ReasonRootPasswordCopied)
 	namesSource := func(event eventsv1.Event) bool { return strings.HasSuffix(event.Note, "edit Secret demo-root") }
 	if !slices.ContainsFunc(r.events(), namesSource) {
 		t.Error("no event names the source")
+	}
+	if r.passwordIn("demo", "b") != "c" {
+		t.Error("the Secret's other key is gone")
 	}
 
 	r.step = "delete"
@@ -42,5 +44,50 @@ func TestChartSecret_IsRepairedWithoutARestart(t *testing.T) {
 	r.setRootPassword()
 	r.checkInvariants(false)
 	r.reinstall()
+	r.checkInvariants(false)
+}
+
+// Helm has already applied the Secret when the API server refuses the EtcdCluster.
+func TestChartSecret_LogsInAfterARefusedUpgrade(t *testing.T) {
+	t.Parallel()
+	r := installRelease(t, historyStart{})
+	r.checkInvariants(false)
+	refused := r.next(chartValues{valuePassword: "chosen", "spec.backup.schedule": "mistyped"})
+	if _, err := r.deploy(refused); err == nil {
+		t.Fatal("the upgrade was accepted")
+	}
+	r.expectPassword(r.passwordIn("demo", chartKey))
+	r.checkInvariants(false)
+}
+
+func TestChartSecret_KeepsItsPasswordWhileTheClusterIsPaused(t *testing.T) {
+	t.Parallel()
+	r := installRelease(t, historyStart{released: true})
+	r.checkInvariants(false)
+	r.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = true })
+	r.changeLabel()
+	if err := r.haveThePassword(); err != nil {
+		t.Error(err)
+	}
+	r.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = false })
+	r.changeLabel()
+	r.checkInvariants(false)
+	if manifest := r.must(r.helm("", "get", "manifest", "shop")); strings.Contains(manifest, chartKey) {
+		t.Errorf("the revision still has the password:\n%s", manifest)
+	}
+}
+
+// The spec of the earlier chart names the copy, so a user would put the password there.
+func TestChartSecret_NamesItsSourceWhenTheLoginIsRefused(t *testing.T) {
+	t.Parallel()
+	r := installRelease(t, historyStart{released: true})
+	r.checkInvariants(false)
+	r.uninstall()
+	r.must(r.kubectl("", "delete", "secrets", "demo-root", "demo-operator-auth"))
+	r.mustDeploy(r.current)
+	r.says(v1alpha1.ConditionAuthReady, v1alpha1.ReasonLoginRefused, "into Secret demo-root")
+	r.must(r.kubectl("", "patch", "secret/demo", "--patch", `{"stringData": {"`+chartKey+`": "`+r.password+`"}}`))
+	r.tells(v1alpha1.ReasonRootPasswordCopied)
+	r.must(r.kubectl("", "patch", "secret/demo-root", "--patch", `{"stringData": {"password": "`+r.password+`"}}`))
 	r.checkInvariants(false)
 }

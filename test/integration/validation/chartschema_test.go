@@ -83,3 +83,12 @@ func TestClusterChart_AsksForTheOperatorBeforeAnyLookup(t *testing.T) {
 		}
 	}
 }
+
+func TestClusterChart_SaysHowToUseAPasswordThatTheUserHasPutIntoTheOperatorsSecret(t *testing.T) {
+	r := newRelease(t, "fullnameOverride=demo")
+	r.succeeds("kubectl", "create", "secret", "generic", "demo-root", "--from-literal=password=saved")
+	if output, err := r.try(""); err == nil || !strings.Contains(output, "set auth.rbac.existingSecret to demo-root") {
+		t.Errorf("want a rejection, got %v: %s", err, output)
+	}
+	r.specWith("auth.rbac.existingSecret=demo-root,auth.rbac.existingSecretPasswordKey=password")
+}

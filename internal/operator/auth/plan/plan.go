@@ -50,6 +50,8 @@ func Decide(v *state.View) *Plan {
 			a.Actions = append(a.Actions, WriteAuthSecret{Name: name})
 		}
 		a.Events = overwriteEvents(v.Auth)
+		// Events are only recorded together with a change of the status.
+		refused = strings.Join(append([]string{refused}, v.Auth.Overwrites...), ". ")
 		a.setCondition(reporting.False, v1alpha1.ReasonLoginRefused, refused)
 	case !v.Auth.Wanted && slices.ContainsFunc(v.ClusterMembers, awaitsCertificates):
 		a.setCondition(reporting.False, v1alpha1.ReasonChangingAuth, "Authentication will be disabled after the change of client TLS")
@@ -146,7 +148,7 @@ func unmanagedAuthCondition(v *state.View) reporting.Condition {
 func loginRefused(v *state.View) string {
 	for _, m := range v.ClusterMembers {
 		if m.Status.Refused && !v.Etcd.List.Known {
-			return state.LoginRefusedMessage(m)
+			return v.LoginRefusedMessage(m)
 		}
 	}
 	return ""
