@@ -32,14 +32,18 @@ or the one that an existingCluster has. A parent chart may pass a context that h
 {{- if and (include "etcd-cluster.auth" .) (not $rbac.existingSecret) (or $rbac.rootPassword $isCopy) }}true{{ end }}
 {{- end }}
 
+{{/* Not empty if <name>-root exists and belongs to the operator. */}}
+{{- define "etcd-cluster.hasOperatorSecret" -}}
+{{- $name := include "etcd-cluster.name" . }}
+{{- if lookup "v1" "Secret" .Release.Namespace (print $name "-root") | dig "metadata" "labels" "etcd.etcd.io/cluster" "" | eq $name }}true{{ end }}
+{{- end }}
+
 {{/*
 The encoded password in the chart's Secret, if the operator has no copy of it, for example because <name>-root belongs to another
 application, or if the cluster is paused and the operator would not put it back. The revision then has to repeat it, or Helm would remove it.
 */}}
 {{- define "etcd-cluster.uncopiedPassword" -}}
-{{- $name := include "etcd-cluster.name" . }}
-{{- $copy := lookup "v1" "Secret" .Release.Namespace (print $name "-root") }}
-{{- $isCopied := eq (dig "metadata" "labels" "etcd.etcd.io/cluster" "" $copy) $name }}
+{{- $isCopied := include "etcd-cluster.hasOperatorSecret" . }}
 {{- $spec := (include "etcd-cluster.live" . | fromJson).spec }}
 {{- $staysEmpty := and ($spec).paused (eq (toString (((($spec).security).auth).rootSecret).name) (include "etcd-cluster.fullname" .)) }}
 {{- if not (or (and $isCopied (not $staysEmpty)) .Values.existingCluster (((.Values.spec).security).auth).rootSecret) }}
@@ -58,12 +62,16 @@ protections, if there is one. The arguments are the spec, the root context, the 
 {{- $live := index . 2 }}
 {{- $named := dig "spec" "security" "auth" "rootSecret" dict $live }}
 {{- $isCharts := eq (toString $named.name) (dig "metadata" "annotations" "etcd-cluster/generated-secret" "" $live) }}
+{{- $default := print (include "etcd-cluster.name" $root) "-root" }}
+{{- $prefix := include "etcd-cluster.prefix" $root }}
 {{- if or $auth.rootSecret (ne (toString $auth.mode) "Enabled") $root.Values.existingCluster }}
 {{- else if has $field (last .) }}
-{{- fail (printf "the PVCs of EtcdCluster %[1]s have a root password that is not in Secret %[1]s-root: set %[2]sauth.rbac.existingSecret or %[2]sauth.rbac.rootPassword"
-  (include "etcd-cluster.name" $root) (include "etcd-cluster.prefix" $root)) }}
+{{- fail (printf "the retained PVCs have a root password that is not in Secret %[1]s: set %[2]sauth.rbac.existingSecret or %[2]sauth.rbac.rootPassword" $default $prefix) }}
 {{- else if and $named (not $isCharts) (include "etcd-cluster.mustKeep" (list (index . 3) $field)) }}
 {{- $_ := set $auth "rootSecret" $named }}
 {{- print "kept:" $field }}
+{{- else if and (lookup "v1" "Secret" $root.Release.Namespace $default) (not (include "etcd-cluster.hasOperatorSecret" $root)) }}
+{{- fail (printf "Secret %[1]s does not belong to the operator, so it cannot get a generated root password. To use the one in it, set %[2]sauth.rbac.existingSecret to %[1]s and %[2]sauth.rbac.existingSecretPasswordKey to its key. Otherwise set %[2]sauth.rbac.rootPassword"
+  $default $prefix) }}
 {{- end }}
 {{- end }}

@@ -7,11 +7,6 @@
 {{- if and (has (kindOf $given) (list "float64" "bool")) (ne $password $stored) }}
 {{- fail (printf "%sauth.rbac.rootPassword is not a string, so YAML may have changed it: put it in quotes" (include "etcd-cluster.prefix" .)) }}
 {{- end }}
-{{- $own := lookup "v1" "Secret" .Release.Namespace (print (include "etcd-cluster.name" .) "-root") }}
-{{- if and $own (not $password) (not (dig "metadata" "labels" "etcd.etcd.io/cluster" "" $own)) }}
-{{- fail (printf "Secret %[1]s does not belong to the operator, so it cannot get a generated root password. To use the one in it, set %[2]sauth.rbac.existingSecret to %[1]s and %[2]sauth.rbac.existingSecretPasswordKey to its key. Otherwise set %[2]sauth.rbac.rootPassword"
-  $own.metadata.name (include "etcd-cluster.prefix" .)) }}
-{{- end }}
 apiVersion: v1
 kind: Secret
 metadata:
@@ -24,7 +19,7 @@ metadata:
     argocd.argoproj.io/sync-wave: "-1"
     # If this is true, the operator copies the root password into this Secret.
     etcd-cluster/generated: {{ empty $given | quote }}
-    {{- if or .Values.existingCluster $uncopied }}
+    {{- if or .Values.existingCluster (and $uncopied (not (include "etcd-cluster.hasOperatorSecret" .))) }}
     # The data outlives the release, and needs this password.
     helm.sh/resource-policy: keep
     {{- end }}

@@ -69,7 +69,12 @@ func TestChartSecret_KeepsItsPasswordWhileTheClusterIsPaused(t *testing.T) {
 	if err := r.haveThePassword(); err != nil {
 		t.Error(err)
 	}
+	if secret, _ := r.secret("demo"); secret.Annotations["helm.sh/resource-policy"] != "" {
+		t.Error("the copy would outlive the release")
+	}
 	r.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = false })
+	r.changePassword()
+	r.checkInvariants(false)
 	r.changeLabel()
 	r.checkInvariants(false)
 	if manifest := r.must(r.helm("", "get", "manifest", "shop")); strings.Contains(manifest, chartKey) {

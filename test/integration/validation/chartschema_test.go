@@ -91,4 +91,5 @@ func TestClusterChart_SaysHowToUseAPasswordThatTheUserHasPutIntoTheOperatorsSecr
 		t.Errorf("want a rejection, got %v: %s", err, output)
 	}
 	r.specWith("auth.rbac.existingSecret=demo-root,auth.rbac.existingSecretPasswordKey=password")
+	r.specWith("spec.security.auth.mode=Disabled")
 }
