@@ -121,9 +121,11 @@ func TestLabelsAreSaidOnce(t *testing.T) {
 		if err := errors.Join(yaml.UnmarshalStrict([]byte(text), &all), yaml.Unmarshal([]byte(text), &object)); err != nil {
 			t.Errorf("%v in %.200s", err, text)
 		}
+		// The manual's uninstallation selects by label, and must keep the CRDs and the policy that belongs to them.
+		isKept := strings.HasSuffix(object.Metadata.Name, ".etcd.etcd.io")
 		if has := object.Metadata.Labels; has["release"] == "prometheus" && has["app.kubernetes.io/part-of"] == "etcd-k8s-operator" && has["app.kubernetes.io/instance"] == "a" {
 			checked++
-		} else if object.Kind != "" && object.Kind != "CustomResourceDefinition" {
+		} else if object.Kind != "" && !isKept {
 			t.Errorf("%s %s has the labels %v", object.Kind, object.Metadata.Name, has)
 		}
 	}

@@ -33,14 +33,17 @@ var chartHistorySample = []string{
 }
 
 // chartLimits are the exceptions to the invariants. The chart's README has the same list.
-var chartLimits = []string{limitReleased, limitSwitches, limitPruning, limitAtomic, limitModes, limitPolicies}
+var chartLimits = []string{
+	limitReleased, limitSwitches, limitPruning, limitAtomic, limitConflicts, limitModes, limitPolicies,
+}
 
 const (
 	limitReleased = "A revision of an earlier chart states which protections are off, so applying it again ends them."
 	limitSwitches = "Without `lookup`, omitting a switch of Bitnami's chart or the source ranges ends that protection."
 	limitPruning  = "`kubectl apply` deletes nothing, so `<name>` keeps its last password after a move to " +
 		"`existingSecret`."
-	limitAtomic = "A failed upgrade may already have set its root password, which the rollback does not change."
+	limitAtomic    = "A failed upgrade may already have set its root password, which the rollback does not change."
+	limitConflicts = "Helm 4 needs `--force-conflicts` to end a protection that you have added with kubectl."
 	// Because of these two, no step patches a mode, and the policies are always installed.
 	limitModes = "Each revision states `auth.mode` and `tls.client.mode`, so drift correction reverts a change of " +
 		"them with kubectl, and Helm 4 reports a conflict."

@@ -92,6 +92,17 @@ func (r *chartRelease) deployOrFollowAdvice(revision chartRevision) {
 		revision.values[fieldPolicy] = "Disabled"
 		revision.values[fieldEncryption] = map[string]any{"recipients": []string{}}
 	}
+	r.deployOverPatches(revision)
+}
+
+// deployOverPatches deploys a revision that may change fields which kubectl has set.
+func (r *chartRelease) deployOverPatches(revision chartRevision) {
+	r.Helper()
+	if r.patched && !r.start.helm3 && !r.templated {
+		r.Log(limitConflicts)
+		r.must(r.deploy(revision, "--force-conflicts"))
+		return
+	}
 	r.mustDeploy(revision)
 }
 
@@ -223,11 +234,7 @@ func (r *chartRelease) reinstallFromBackups() {
 	if r.patched {
 		revision.values[fieldPolicy] = "Enabled"
 	}
-	if r.patched && !r.start.helm3 && !r.templated {
-		r.must(r.deploy(revision, "--force-conflicts"))
-	} else {
-		r.mustDeploy(revision)
-	}
+	r.deployOverPatches(revision)
 	r.checkInvariants(true)
 	r.uninstall()
 	r.eventually("the PVCs are deleted", patience, func() error {
