@@ -68,6 +68,7 @@ remove_all() {
     sleep 1
   done
   kubectl delete customresourcedefinitions etcdclusters.etcd.etcd.io etcdrestores.etcd.etcd.io etcdbackups.etcd.etcd.io
+  kubectl delete validatingadmissionpolicies,validatingadmissionpolicybindings protections.etcdclusters.etcd.etcd.io
 }
 
 cluster_require
