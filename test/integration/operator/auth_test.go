@@ -425,7 +425,7 @@ func TestAnOperatorThatIsLockedOut(t *testing.T) {
 	}
 	s.delete(own)
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = false })
-	s.says("Degraded", "LoginRefused", "spec.security.auth.rootSecret")
+	s.says("Degraded", "LoginRefused", "Secret root-password")
 	s.says("AuthReady", "LoginRefused")
 	s.setPassword("root-password", rootLogin.password)
 	s.secures("it is let in again")

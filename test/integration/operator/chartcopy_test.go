@@ -3,6 +3,7 @@
 package operator
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -95,4 +96,22 @@ func TestChartSecret_NamesItsSourceWhenTheLoginIsRefused(t *testing.T) {
 	r.tells(v1alpha1.ReasonRootPasswordCopied)
 	r.must(r.kubectl("", "patch", "secret/demo-root", "--patch", `{"stringData": {"password": "`+r.password+`"}}`))
 	r.checkInvariants(false)
+}
+
+func TestAuthSecrets_OutliveAClusterWithOnlyAnEtcdBackup(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Mode = v1alpha1.AuthEnabled })
+	s.secures("authentication is enabled")
+	store := s.store()
+	s.backup("once", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store = &store })
+	s.eventually("the root Secret has no owner", patience, func() error {
+		secret, err := s.secret("demo-root")
+		if len(secret.OwnerReferences) > 0 {
+			return errors.New("it has one")
+		}
+		return err
+	})
+	s.secures("the Secrets are written")
 }

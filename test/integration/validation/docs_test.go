@@ -173,6 +173,8 @@ func tryKubectl(t *testing.T, input string, words []string) string {
 		return ""
 	case strings.HasPrefix(input, "apiVersion: argoproj.io/"): // An end-to-end spec applies it to the real Argo CD.
 		return ""
+	case strings.HasPrefix(input, "apiVersion: kustomize.toolkit.fluxcd.io/"): // The server lacks the CRDs of Flux.
+		return ""
 	case err == nil && strings.Contains(strings.Join(words, " "), "jsonpath=") && strings.TrimSpace(output) == "":
 		return "there is no such condition or field"
 	}

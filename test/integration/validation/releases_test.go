@@ -135,7 +135,8 @@ func TestInstallManifest(t *testing.T) {
 	}
 	kubectl(t, "delete", "--filename", file, "--selector", "app.kubernetes.io/part-of=etcd-k8s-operator")
 	left := strings.Fields(kubectl(t, "get", "--filename", file, "--ignore-not-found", "--output", `jsonpath={range .items[*]}{.kind}{"\n"}{end}`))
-	if strings.Join(left, " ") != "Namespace"+strings.Repeat(" CustomResourceDefinition", 3) {
+	const policyOfCRD = " ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding"
+	if strings.Join(left, " ") != "Namespace"+strings.Repeat(" CustomResourceDefinition", 3)+policyOfCRD {
 		t.Errorf("without the operator there are %v", left)
 	}
 }
