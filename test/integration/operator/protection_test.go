@@ -203,7 +203,7 @@ func (s *protectedScene) omitFields() (refusals []string) {
 			cluster := s.cluster()
 			omit(&cluster.Spec)
 			err := env.Client.Update(s.Context(), cluster)
-			if apierrors.IsInvalid(err) {
+			if apierrors.IsForbidden(err) {
 				refusals, err = append(refusals, name), nil
 			}
 			return err

@@ -106,7 +106,7 @@ func (s *scene) set(knob *specs.Node, value any, options ...client.UpdateOption)
 		changed = before.DeepCopy()
 		knob.Set(changed.Object["spec"].(map[string]any), value)
 		refusal = env.Client.Update(s.Context(), changed, append(options, client.FieldValidation("Strict"))...)
-		if apierrors.IsInvalid(refusal) || apierrors.IsBadRequest(refusal) {
+		if apierrors.IsInvalid(refusal) || apierrors.IsForbidden(refusal) || apierrors.IsBadRequest(refusal) {
 			return nil
 		}
 		return refusal // nil, or a conflict
