@@ -91,7 +91,8 @@ func newChartFixture(t *testing.T, source string, secrets ...*corev1.Secret) *pa
 func (f *passwordFixture) settle() *auth.State {
 	f.Helper()
 	for range 4 {
-		reader := auth.Reader{Reader: &kube.Reader{Live: f.server, Now: time.Now}, Memory: &auth.Memory{}}
+		objects := &kube.Reader{Live: f.server, Cache: f.server, Now: time.Now}
+		reader := auth.Reader{Reader: objects, Memory: &auth.Memory{}}
 		a, err := reader.Read(f.Context(), f.cluster, inventory.Objects{}, state.Report{})
 		if err != nil {
 			f.Fatal(err)
@@ -269,9 +270,8 @@ func TestAuthSecrets_OutliveAClusterWithBackups(t *testing.T) {
 		change func(*resources.Cluster)
 		owned  bool
 	}{
-		"no backups":    {func(*resources.Cluster) {}, true},
-		"spec.backup":   {func(c *resources.Cluster) { c.Spec.Backup = &v1alpha1.BackupSpec{} }, false},
-		"an EtcdBackup": {func(c *resources.Cluster) { c.HasBackups = true }, false},
+		"no backups":  {func(*resources.Cluster) {}, true},
+		"spec.backup": {func(c *resources.Cluster) { c.Spec.Backup = &v1alpha1.BackupSpec{} }, false},
 		"a drill": {func(c *resources.Cluster) {
 			c.Spec.Backup = &v1alpha1.BackupSpec{}
 			c.Labels = map[string]string{v1alpha1.LabelDrillOf: "shop"}

@@ -50,6 +50,8 @@ type State struct {
 	state.Auth
 	// Passwords are those that Secrets have, by user.
 	Passwords map[string]string
+	// HasBackups is the value of [resources.Cluster.HasBackups] with which the Secrets were checked.
+	HasBackups bool
 	// TokenKey is the name of the JWT signing key for pod templates.
 	TokenKey string
 	// TokenSecret has the signing keys. It may be nil.
@@ -75,10 +77,14 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 	if err != nil {
 		return nil, err
 	}
+	if c.HasBackups, err = r.hasBackups(ctx, c); err != nil {
+		return nil, err
+	}
 	a, err := r.readPasswords(ctx, c, recorded)
 	if err != nil {
 		return nil, err
 	}
+	a.HasBackups = c.HasBackups
 	a.keys, a.Tokens, a.TokenKey, a.TokenSecret = keys, keys.Tokens, keys.next, keys.Secret
 	hadKey := len(resources.TokenKeysOf(held.PodSpecs(c))) > 0 || keys.AwaitsFirstKey && inventory.HaveData(held.Claims)
 	a.Tokens.Lost = hadKey && keys.SecretDue != "" && keys.Secret == nil && keys.Given == nil
@@ -91,8 +97,8 @@ func (r *Reader) Read(ctx context.Context, c resources.Cluster, held inventory.O
 	return a, nil
 }
 
-// HasBackups reports whether only an EtcdBackup keeps the cluster's passwords from being deleted with it.
-func (r *Reader) HasBackups(ctx context.Context, c resources.Cluster) (bool, error) {
+// hasBackups reports whether only an EtcdBackup keeps the cluster's passwords from being deleted with it.
+func (r *Reader) hasBackups(ctx context.Context, c resources.Cluster) (bool, error) {
 	if !c.WantsAuth() || !OwnsAuthSecrets(c) {
 		return false, nil
 	}

@@ -60,8 +60,8 @@ func readRootSecrets(ctx context.Context, live client.Reader, c resources.Cluste
 	return s, err
 }
 
-// chartIsSource reports whether the chart's Secret is the source, if the spec names no other. The Secret itself says
-// so, because tools write it before the EtcdCluster, whose update may be refused.
+// chartIsSource reports whether the chart's Secret is the source, if the spec names no other. The Secret records
+// that, because tools write it before the EtcdCluster, whose update may be refused.
 func (s rootSecrets) chartIsSource(c resources.Cluster) bool {
 	switch {
 	case s.chart == nil:

@@ -21,7 +21,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -130,7 +129,7 @@ func (to *connection) setOwners(
 	if to.Secret == "" || cluster.Spec.Security.TLS.Client.Source != nil {
 		return nil
 	}
-	name := naming.Of(cluster).AuthoritySecret(state.PlaneClient)
+	name := naming.Of(cluster).AuthoritySecret("client")
 	ca := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
 	err := k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, ca)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {

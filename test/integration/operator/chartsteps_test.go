@@ -109,7 +109,7 @@ func (r *chartRelease) deployOverPatches(revision chartRevision) {
 // appliedState returns what a failed command must leave unchanged.
 func (r *chartRelease) appliedState() []any {
 	cluster := &v1alpha1.EtcdCluster{}
-	if err := env.Client.Get(r.Context(), r.key("demo"), cluster); client.IgnoreNotFound(err) != nil {
+	if err := client.IgnoreNotFound(env.Client.Get(r.Context(), r.key("demo"), cluster)); err != nil {
 		r.Fatal(err)
 	}
 	return []any{cluster.Spec, r.passwordIn("demo", chartKey)}

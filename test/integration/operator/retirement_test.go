@@ -3,6 +3,7 @@
 package operator
 
 import (
+	"bytes"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -94,7 +95,7 @@ func TestRetirement_KeepsTheRootPasswordOfClones(t *testing.T) {
 		t.Error("the retired cluster's Secret remains")
 	}
 	copied, err := s.secret(clone.Spec.Security.Auth.RootSecret.Name)
-	if err != nil || string(copied.Data["password"]) != string(original.Data["password"]) {
+	if err != nil || !bytes.Equal(copied.Data["password"], original.Data["password"]) {
 		t.Errorf("the manual's clone lacks the root password: %v", err)
 	}
 }

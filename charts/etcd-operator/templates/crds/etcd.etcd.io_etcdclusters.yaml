@@ -6117,7 +6117,7 @@ spec:
             {name: %s, key: %s}" to spec.security.auth to keep it, or name another
             Secret''.format([oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.name,oldSelf.spec.security.auth.rootSecret.?key.orValue(''password'')])'
           reason: FieldValueRequired
-          rule: self.spec.?security.?auth.?rootSecret.hasValue()||!oldSelf.spec.?security.?auth.?rootSecret.hasValue()||self.spec.?security.?auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.rootSecret.name==self.metadata.name+'-root'&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='password'||oldSelf.spec.security.auth.rootSecret.name==self.spec.?services.?client.?name.orValue('')&&oldSelf.spec.security.auth.rootSecret.?key.orValue('')=='etcd-root-password'
+          rule: self.spec.?security.?auth.?rootSecret.hasValue()||!oldSelf.spec.?security.?auth.?rootSecret.hasValue()||self.spec.?security.?auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.?mode.orValue('Disabled')!='Enabled'||oldSelf.spec.security.auth.rootSecret.name==self.metadata.name+'-root'&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='password'||oldSelf.spec.security.auth.rootSecret.name==self.spec.?services.?client.?name.orValue('-')&&oldSelf.spec.security.auth.rootSecret.?key.orValue('password')=='etcd-root-password'
 {{- end }}
     served: true
     storage: true

@@ -138,9 +138,6 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if observed.EarlierVolumes, err = mem.volumeSearch.Find(ctx, r.Reader, c); err != nil {
 		return Observed{}, err
 	}
-	if c.HasBackups, err = r.auth(c).HasBackups(ctx, c); err != nil {
-		return Observed{}, err
-	}
 	held, err := r.readKubernetes(ctx, c)
 	if err != nil {
 		return Observed{}, err

@@ -28,7 +28,7 @@ func target(c resources.Cluster, recorded state.Report, held inKubernetes, etcd 
 		MemberServices:  memberServices(c, recorded, held.Objects, etcd.List),
 		MemberPodsApart: !c.SelectsAsOthers() && !slices.ContainsFunc(held.Workloads, func(w appsv1.StatefulSet) bool { return resources.IsCalledAsOthers(&w) }),
 	}
-	next.HasBackups = c.HasBackups
+	next.HasBackups = held.auth.HasBackups
 	next.DistinctLabels = next.DistinctLabelsOf(held.Pods)
 	next.Trust, next.TokenKey = tls.Trust(next, held.planes), held.auth.TokenKey
 	if version := plan.NextVersion(c.Spec.Version, runningVersions(c, recorded, held.Objects, etcd)); version != c.Spec.Version {
