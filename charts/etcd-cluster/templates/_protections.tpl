@@ -21,7 +21,10 @@ The arguments are the dict with the spec and the annotations, and the root conte
 {{- $listed = append $listed .field }}
 {{- else if and $isOmitted (ternary (or .switch (has .field $previous)) (has .field $recorded) (not (empty $isOn))) }}
 {{- $keep := ternary (printf "%sspec.%s to %s" $prefix .field ($setting | default "its earlier value")) (printf "%s%s to true" $prefix .switch) (empty .switch) }}
-{{- $problems = append $problems (printf "Set %s to keep it, or set %sspec.%s to %s to end it" $keep $prefix .field (toJson .ends)) }}
+{{- $end := printf ", or set %sspec.%s to %s to end it" $prefix .field (toJson .ends) }}
+{{- /* A new EtcdCluster leaves authentication in retained data on, whatever its mode is. */}}
+{{- if and (not $live) (eq .field "security.auth.mode") }}{{ $end = ". Only a later upgrade can end it" }}{{ end }}
+{{- $problems = append $problems (printf "Set %s to keep it%s" $keep $end) }}
 {{- else if and $isOmitted $isOn (include "etcd-cluster.mustKeep" (list $previous .field)) }}
 {{- include "etcd-cluster.setField" (list $object.spec .field (print "[" $setting "]" | fromJsonArray | first)) }}
 {{- $listed = append $listed (print "kept:" .field) }}

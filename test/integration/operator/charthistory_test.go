@@ -22,6 +22,7 @@ var chartHistorySample = []string{
 	"helm4/alone/new/patch,upgrade,rollback",
 	"helm3/parent/new/auth,omit",
 	"helm4/alone/new/tls,reinstall-bare",
+	"helm3/parent/new/auth,reinstall-bare",
 	"helm3/alone/new/change,drift",
 	"helm4/alone/new/change,upgrade,rollback",
 	"helm4/alone/new/rootPassword",

@@ -70,6 +70,8 @@ func (r *chartRelease) omitProtections() {
 
 var adviceToEnd = regexp.MustCompile(`(?m)^- .*, or set (\S+) to (\S+) to end it`)
 
+var adviceToKeep = regexp.MustCompile(`(?m)^- Set (\S+) to true to keep it\.`)
+
 // deployOrFollowAdvice deploys a revision. If that is refused, it ends the protections in the way that the error names.
 func (r *chartRelease) deployOrFollowAdvice(revision chartRevision) {
 	before := r.appliedState()
@@ -86,6 +88,9 @@ func (r *chartRelease) deployOrFollowAdvice(revision chartRevision) {
 			r.Fatal(err)
 		}
 		revision.values[strings.TrimPrefix(line[1], r.prefix())] = off
+	}
+	for _, line := range adviceToKeep.FindAllStringSubmatch(output, -1) {
+		revision.values[strings.TrimPrefix(line[1], r.prefix())] = true
 	}
 	if r.templated { // The API server names one protection at a time.
 		r.Logf("the API server has refused the step %s: %s", r.step, output)
