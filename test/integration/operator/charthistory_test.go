@@ -44,7 +44,8 @@ const (
 	limitPruning  = "`kubectl apply` deletes nothing, so `<name>` keeps its last password after a move to " +
 		"`existingSecret`."
 	limitAtomic    = "A failed upgrade may already have set its root password, which the rollback does not change."
-	limitConflicts = "Helm 4 needs `--force-conflicts` to end a protection that you have added with kubectl."
+	limitConflicts = "Helm 4 needs `--force-conflicts` to end a protection that you have added with kubectl. " +
+		"`recipients: []` must then stay in the values."
 	// Because of these two, no step patches a mode, and the policies are always installed.
 	limitModes = "Each revision states `auth.mode` and `tls.client.mode`, so drift correction reverts a change of " +
 		"them with kubectl, and Helm 4 reports a conflict."

@@ -63,6 +63,8 @@ type chartRelease struct {
 	current   chartRevision
 	// templated reports that the release has moved to helm template with kubectl apply.
 	templated bool
+	// forced reports that Helm 4 has taken fields over from kubectl.
+	forced    bool
 	recipient string
 	// counter makes passwords, labels and names unique.
 	counter int

@@ -59,9 +59,14 @@ func (r *chartRelease) addProtections() {
 
 // withoutProtections returns the current values as a user writes them who has forgotten all protections.
 func (r *chartRelease) withoutProtections() chartRevision {
-	return r.next(chartValues{
+	revision := r.next(chartValues{
 		valueAuth: nil, valueTLS: nil, fieldPolicy: nil, fieldClients: nil, fieldEncryption: nil, fieldRanges: nil,
 	})
+	if ended := r.current.values[fieldEncryption]; r.forced && ended != nil && !r.on[fieldEncryption] {
+		r.Log(limitConflicts)
+		revision.values[fieldEncryption] = ended
+	}
+	return revision
 }
 
 func (r *chartRelease) omitProtections() {
@@ -106,6 +111,7 @@ func (r *chartRelease) deployOverPatches(revision chartRevision) {
 	if r.patched && !r.start.helm3 && !r.templated {
 		r.Log(limitConflicts)
 		r.must(r.deploy(revision, "--force-conflicts"))
+		r.forced = true
 		return
 	}
 	r.mustDeploy(revision)
