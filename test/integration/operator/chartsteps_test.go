@@ -246,6 +246,11 @@ func (r *chartRelease) reinstallFromBackups() {
 		revision.values[fieldPolicy] = "Enabled"
 	}
 	r.deployOverPatches(revision)
+	if r.patched && r.start.helm3 {
+		// Helm 3 sends only what differs between two revisions, and the released chart has the same setting.
+		r.must(r.kubectl("", "patch", "etcdcluster", "demo", "--field-manager=etcd-admin", "--type=merge", "--patch",
+			`spec: {backup: {encryption: {recipients: []}}}`))
+	}
 	r.checkInvariants(true)
 	r.uninstall()
 	r.eventually("the PVCs are deleted", patience, func() error {
