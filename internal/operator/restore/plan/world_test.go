@@ -56,6 +56,17 @@ type world struct {
 	unschedulable []string
 	// stumbles is whether the operator is stopped each time between the two claims of a member that it marks as left behind, or takes back.
 	stumbles bool
+	// expiring is the number of leases that an agent revokes if it is given a time.
+	expiring int64
+	// freezeFails reports that the members stop without being frozen.
+	freezeFails bool
+	// examined has what the Examine agent finds, where that differs from healthy data.
+	examined map[string]task.Survivor
+	// preflighted are the members whose pods the last decision had to check.
+	preflighted []string
+	// observer, if set, gets each decision.
+	observer func(Decision, time.Time)
+	reader   readerFacts
 }
 
 const (
@@ -71,6 +82,8 @@ func newWorld(t *testing.T, change func(*Observation)) *world {
 		TrialTook: 14 * time.Second,
 		Claims:    map[string]Claim{}, Agents: map[AgentKey]reporting.Job{}, Safety: Safety{Name: "undo-safety"},
 	}}
+	w.dead = map[AgentKey]string{}
+	w.expiring = 2
 	if change != nil {
 		change(&w.Observation)
 	}
@@ -91,7 +104,10 @@ func newWorld(t *testing.T, change func(*Observation)) *world {
 func (w *world) step() Decision {
 	w.Helper()
 	w.settleCluster()
-	d := Decide(w.Observation)
+	d := w.decide()
+	if w.observer != nil {
+		w.observer(d, w.Now)
+	}
 	for _, event := range d.Events {
 		if event.Warning {
 			w.warnings = append(w.warnings, event.Reason)
@@ -103,11 +119,35 @@ func (w *world) step() Decision {
 	}
 	w.Recorded = d.Report
 	w.messages = append(w.messages, string(d.Report.Phase)+": "+d.Report.Condition().Message)
+	w.act(d)
+	w.work()
+	return d
+}
+
+// decide decides as the controller does, which runs the preflight check only for a decision that needs it.
+func (w *world) decide() Decision {
+	o := w.Observation
+	o.Preflight = ""
+	if Begun(o.Recorded.Phase) || o.Recorded.Phase.Finished() {
+		o.Request = Request{}
+	} else if o.Request.Restore != nil {
+		o.Request.Restore.Status = v1alpha1.EtcdRestoreStatus(o.Recorded)
+	}
+	w.preflighted = nil
+	d := Decide(o)
+	if !o.NeedsPreflight(d) {
+		return d
+	}
+	w.preflighted = o.RemainingMembers()
+	o.Preflight = w.Preflight
+	return Decide(o)
+}
+
+func (w *world) act(d Decision) {
+	w.Helper()
 	for _, action := range d.Actions {
 		w.do(action)
 	}
-	w.work()
-	return d
 }
 
 // settleCluster is what the core of clusters does: who is held stops, who is not starts.
@@ -157,7 +197,9 @@ func (w *world) serve() {
 	if w.Bump == 0 {
 		return
 	}
-	if w.revision < w.seen {
+	// A rollback of members that were not frozen cannot bump the revision, and reports that.
+	warned := (w.freezeFails || len(w.lagging) > 0) && w.Recorded.RaisedTo == 0
+	if w.revision < w.seen && !warned {
 		w.Errorf("clients have seen revision %d, and the cluster has %d in %s: %s", w.seen, w.revision, w.Recorded.Phase, w.Recorded.Condition().Message)
 	}
 	w.revision += 1000
@@ -176,7 +218,8 @@ func (w *world) do(action Action) {
 	case BackUpDiscarded:
 		w.Discarded.Exists = true
 	case StopCluster:
-		w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.frozen = w.Name, w.Name, w.frozen || a.Freeze && !w.noQuorum
+		w.Cluster.StoppedFor, w.Cluster.PinnedFor = w.Name, w.Name
+		w.frozen = w.frozen || (a.Freeze && !w.noQuorum && !w.freezeFails)
 	case CommitRestore:
 		if !w.Recorded.Phase.Finished() {
 			w.Errorf("the spec is carried out in %s", w.Recorded.Phase)
@@ -255,6 +298,7 @@ func (w *world) work() {
 			continue
 		}
 		agent.Ended = true
+		agent.SaidAt = w.Now
 		if w.refusesProtected && w.Auth().Refuse && (key.Kind == Check || key.Kind == Fill) {
 			agent.Failed, agent.Protected = true, true
 			w.Agents[key] = agent
@@ -277,6 +321,9 @@ func (w *world) work() {
 			}
 		case Examine:
 			agent.Survivor = &task.Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
+			if found, given := w.examined[member]; given {
+				agent.Survivor = &found
+			}
 			if w.damage != nil {
 				w.damage(agent.Survivor)
 			}
@@ -291,7 +338,7 @@ func (w *world) work() {
 			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}, AuthDisabled: w.protected}
 			agent.Filled.Time = w.backedUp
 			if w.Recorded.LeasesExpiredAt != nil {
-				agent.Filled.ExpiredLeases = 2
+				agent.Filled.ExpiredLeases = w.expiring
 			}
 			if w.Survivor != nil {
 				agent.Filled.Last = 41
@@ -304,7 +351,7 @@ func (w *world) work() {
 			}
 		case RollBack:
 			if w.Recorded.LeasesExpiredAt != nil {
-				agent.Filled = &task.Filled{ExpiredLeases: 1}
+				agent.Filled = &task.Filled{ExpiredLeases: w.expiring / 2}
 			}
 			if old, moved := w.aside[member]; moved {
 				w.volumes[member] = old
@@ -358,12 +405,20 @@ func (w *world) ends(phase v1alpha1.RestorePhase, data string, words ...string) 
 			w.Errorf("the volume of %s has the data of %q, want %q", member, has, data)
 		}
 	}
-	if over := slices.Contains([]v1alpha1.RestorePhase{v1alpha1.RestorePhaseCompleted, v1alpha1.RestorePhaseRolledBack, v1alpha1.RestorePhaseFailed}, phase); over && (w.HasFinalizer || w.Cluster.StoppedFor != "" || w.Cluster.PinnedFor != "") {
-		w.Errorf("it is over, and holds on: %+v", w.Cluster)
+	w.checkReleased()
+}
+
+// checkReleased checks that a restore that has ended, or waits to be confirmed, blocks nothing.
+func (w *world) checkReleased() {
+	w.Helper()
+	phase := w.Recorded.Phase
+	if phase.Finished() && (w.HasFinalizer || w.Cluster.StoppedFor == w.Name || w.Cluster.PinnedFor == w.Name) {
+		w.Errorf("the restore has ended, but still holds the cluster: %+v", w.Cluster)
 	}
-	// Their pods would keep claims from being deleted.
+	// The pods of agents would keep PVCs from being deleted.
+	rests := phase == v1alpha1.RestorePhaseRestored || phase.Finished()
 	for key, agent := range w.Agents {
-		if rests := phase == v1alpha1.RestorePhaseRestored || phase.Finished(); rests && key.Kind != Compare && !agent.Foreign && !agent.Terminating {
+		if rests && key.Kind != Compare && !agent.Foreign && !agent.Terminating {
 			w.Errorf("in %s, agent %v still has a volume: %+v", phase, key, agent)
 		}
 	}
