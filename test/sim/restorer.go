@@ -63,6 +63,9 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 	}
 	o := w.observeRestore(s)
 	d := decide(o)
+	if d.Report.Phase == v1alpha1.RestorePhaseChecking {
+		d = decide(afterCheck(o, d.Report))
+	}
 	next, writes, left := s.Restore.reported(d.Report), len(d.Actions), cut.After
 	if next != s.Restore {
 		writes++
@@ -103,6 +106,16 @@ func (w *World) restore(s *State, cut Cut, p *Pass) bool {
 		}
 	}
 	return true
+}
+
+// afterCheck lets all Check agents succeed at once. They change nothing, so the model omits them.
+func afterCheck(o restoreplan.Observation, recorded restoreplan.Report) restoreplan.Observation {
+	o.Recorded = recorded
+	for i := range recorded.Members {
+		succeeded := reporting.Job{Exists: true, Ended: true, Result: task.Result{Checked: &task.Checked{}}}
+		o.Agents[restoreplan.AgentKey{Kind: restoreplan.Check, Index: i}] = succeeded
+	}
+	return o
 }
 
 // observeRestore is what the reader reads about the EtcdRestore. There is no safety backup: what was there is aside.

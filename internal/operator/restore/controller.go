@@ -80,7 +80,7 @@ func (r *Reconciler) planWhole(ctx context.Context, restore *v1alpha1.EtcdRestor
 	if err != nil {
 		return nil, err
 	}
-	observed.Refusal = *refusal
+	observed.APIError = *refusal
 	decision := restoreplan.Decide(observed.Observation)
 	if observed.NeedsPreflight(decision) {
 		if observed.Preflight, err = r.preflight(ctx, observed); err != nil {

@@ -1,6 +1,7 @@
 package restore_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -89,8 +90,8 @@ func TestWhoAskedForARestore(t *testing.T) {
 		s := readertest.BackedUp().Add(readertest.AGoodBackup())
 		s.Cluster.Status.ClusterID, s.Cluster.Spec.Bootstrap = test.id, &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "nightly"}}
 		seen := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Name = test.restore }))
-		if seen.Unasked != test.want {
-			t.Errorf("%s: %q", name, seen.Unasked)
+		if _, refuses := startVerdict(seen); strings.TrimPrefix(refuses, "No data was changed: ") != test.want {
+			t.Errorf("%s: %q", name, refuses)
 		}
 	}
 }

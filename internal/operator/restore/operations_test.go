@@ -13,9 +13,9 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/operation"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/keys"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 )
@@ -92,10 +92,17 @@ func TestRestore_DuringAKeyRestoreAndAMigration(t *testing.T) {
 		for _, second := range []operation.Operation{operation.Restore, operation.QuorumRecovery} {
 			cluster, restores := inProgress(first)
 			restore := restoreFor(second, "undo")
-			blocked, err := readerOf(t, restores...).blockedBy(t.Context(), restore)
-			refusal := unasked(Target{EtcdRestore: restore, Cluster: resources.Cluster{EtcdCluster: cluster}}, restoreplan.Cluster{Exists: true})
-			if want := operation.During(first, second); err != nil || !blocked.IsZero() || (refusal != "") != (want == operation.Refused) {
-				t.Errorf("the %s during the %s: the verdict is %q, but it reports %q, %q, %v", second, first, want, blocked.Message, refusal, err)
+			ahead, err := readerOf(t, restores...).ahead(t.Context(), restore)
+			o := restoreplan.Observation{Ahead: ahead, Cluster: restoreplan.Cluster{Exists: true}}
+			o.Cluster.Migrating = lifecycle.Of(cluster).Migrating()
+			if second == operation.QuorumRecovery {
+				o.Survivor = &restoreplan.SurvivorWanted{}
+			}
+			want := operation.During(first, second)
+			blocker := o.StartBlocker()
+			if err != nil || ahead != nil || blocker.Refuses() != (want == operation.Refused) {
+				t.Errorf("the %s during the %s: the verdict is %q, but it reports %q, %v",
+					second, first, want, blocker.Message(), err)
 			}
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
@@ -86,10 +85,8 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	if err := r.restoredCluster(ctx, &built, &observed); err != nil {
 		return Observed{}, err
 	}
-	observed.Unasked = unasked(built, observed.Cluster)
-	// A cluster without data loses nothing, so no check comes first. But with spec.latest, a check has to find the revision that all
-	// volumes are to be given: its archive may have more by the time of each.
-	observed.CheckWanted = !observed.Cluster.AwaitsFirstData || restore.Spec.Latest
+	observed.Latest = restore.Spec.Latest
+	observed.Bootstraps = restoreplan.Bootstraps(restore, built.Cluster.EtcdCluster)
 	if observed.Survivor == nil {
 		if err := r.backupToRestore(ctx, &built, &observed); err != nil {
 			return Observed{}, err
@@ -100,7 +97,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	}
 	if !restoreplan.Begun(observed.Recorded.Phase) && !observed.Recorded.Phase.Finished() {
 		var err error
-		if observed.BlockedBy, err = r.blockedBy(ctx, restore); err != nil {
+		if observed.Ahead, err = r.ahead(ctx, restore); err != nil {
 			return Observed{}, err
 		}
 	}
@@ -128,19 +125,6 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	return observed, err
 }
 
-// unasked is why nobody has asked to have what a cluster has replaced by a restore that has not begun; empty if somebody has, or if there is nothing to be replaced.
-// The one that is to bring a new cluster its first data makes no safety backup: volumes of an earlier cluster may have been found meanwhile.
-func unasked(r Target, c restoreplan.Cluster) string {
-	switch {
-	case !c.Exists || c.AwaitsFirstData:
-	case r.Cluster.Lifecycle().Migrating() && !lostQuorumAfterConfirmation(r.Cluster) && operation.During(operation.Migration, OperationOf(r.EtcdRestore)) == operation.Refused:
-		return "the EtcdCluster is being migrated, and its source would keep the previous data: confirm the migration and wait until it has completed"
-	case r.Cluster.Lifecycle().Bootstrap() != nil && r.Name == naming.BootstrapRestore(r.Cluster.Name):
-		return "it was created to bootstrap the EtcdCluster, which now has data: to replace that data, create an EtcdRestore with another name"
-	}
-	return ""
-}
-
 // OperationOf returns the operation that an EtcdRestore requests.
 func OperationOf(restore *v1alpha1.EtcdRestore) operation.Operation {
 	switch {
@@ -152,34 +136,26 @@ func OperationOf(restore *v1alpha1.EtcdRestore) operation.Operation {
 	return operation.Restore
 }
 
-// lostQuorumAfterConfirmation reports whether a migration can neither proceed nor be aborted, so that only a restore can recover the cluster.
-func lostQuorumAfterConfirmation(c resources.Cluster) bool {
-	available := meta.FindStatusCondition(c.Status.Conditions, v1alpha1.ConditionAvailable)
-	return c.Spec.Migration.Stage == v1alpha1.MigrationConfirm && available != nil && available.Reason == v1alpha1.ReasonQuorumLost
-}
-
-// blockedBy is another EtcdRestore into the same cluster that comes first: one that works on it, or that was made before.
-func (r *Reader) blockedBy(ctx context.Context, restore *v1alpha1.EtcdRestore) (reporting.Problem, error) {
-	first := func(others []v1alpha1.EtcdRestore, err error) (reporting.Problem, error) {
-		var found *v1alpha1.EtcdRestore
+// ahead returns another EtcdRestore into the same cluster that has started or was created earlier, or nil.
+func (r *Reader) ahead(ctx context.Context, restore *v1alpha1.EtcdRestore) (*v1alpha1.EtcdRestore, error) {
+	first := func(others []v1alpha1.EtcdRestore) (found *v1alpha1.EtcdRestore) {
 		for i := range others {
 			other := &others[i]
-			blocks := other.Name != restore.Name && isUnfinished(other) && (restoreplan.Begun(other.Status.Phase) || before(other, restore))
+			isEarlier := restoreplan.Begun(other.Status.Phase) || before(other, restore)
+			blocks := other.Name != restore.Name && isUnfinished(other) && isEarlier
 			if blocks && (found == nil || other.Name < found.Name) {
 				found = other
 			}
 		}
-		if found == nil {
-			return reporting.Problem{}, err
-		}
-		return reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: restoreplan.NotOver(found)}, nil
+		return found
 	}
 	// The cache is enough to keep waiting. Only the restore that is next in line queries the API server.
 	cluster := restore.Spec.ClusterRef.Name
-	if waits, err := first(kube.Restores(ctx, r.Cache, restore.Namespace, kube.RestoresByCluster, cluster)); err != nil || !waits.IsZero() {
-		return waits, err
+	others, err := kube.Restores(ctx, r.Cache, restore.Namespace, kube.RestoresByCluster, cluster)
+	if err == nil && first(others) == nil {
+		others, err = r.UnfinishedRestores(ctx, restore.Namespace, cluster)
 	}
-	return first(r.UnfinishedRestores(ctx, restore.Namespace, cluster))
+	return first(others), err
 }
 
 // isUnfinished reports whether an EtcdRestore is replacing all data of its cluster, or will do so without further action.

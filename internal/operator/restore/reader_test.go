@@ -60,8 +60,12 @@ func TestOrderOfRestores(t *testing.T) {
 			reader := s.Client(t)
 			o := restore.Reader{Reader: &kube.Reader{Cache: reader, Live: reader, Now: func() time.Time { return readertest.Now }}}
 			observed, err := o.Observe(t.Context(), own)
-			if err != nil || observed.BlockedBy.Message != test.want {
-				t.Errorf("%v\ngot  %q\nwant %q", err, observed.BlockedBy.Message, test.want)
+			got := ""
+			if observed.Ahead != nil {
+				got = restoreplan.NotOver(observed.Ahead)
+			}
+			if err != nil || got != test.want {
+				t.Errorf("%v\ngot  %q\nwant %q", err, got, test.want)
 			}
 		})
 	}
@@ -73,9 +77,13 @@ func TestARestoreIsObserved(t *testing.T) {
 	s.Cluster.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionAvailable, Status: metav1.ConditionTrue, Message: "all is well\nand a way out"}}
 	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Finalizers = []string{naming.Finalizer} }))
 	want := restoreplan.Observation{
-		Now: readertest.Now, WatchedSince: readertest.Now.Truncate(time.Second), Namespace: "default", Name: "undo", Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, CheckWanted: true, SafetyWanted: true,
+		Now: readertest.Now, WatchedSince: readertest.Now.Truncate(time.Second), Namespace: "default", Name: "undo",
+		Generation: 3, HasFinalizer: true, Completion: restoreplan.Automatic, SafetyWanted: true,
+		Backup: restoreplan.Backup{Name: "nightly", Version: "3.6.18",
+			Message: "it is there", VerificationMessage: "it was tried"},
 		Cluster: restoreplan.Cluster{
 			Exists: true, UID: "uid-1", StoppedFor: "other", Restored: "c0", ClusterID: "c1", Members: []string{"demo-0"}, Serves: true, Available: true, Stopped: true,
+			Name: "demo", Version: "3.6.18", EncryptionUnset: true,
 			Message: "all is well", NewName: "demo-1", Revision: 70, Auth: restoreplan.ClusterAuth{Declared: &task.Declared{Cluster: "demo"}},
 		},
 		Places: map[string]restoreplan.Place{},
@@ -134,6 +142,15 @@ func TestANewClusterBeginsAboveAnEarlierOne(t *testing.T) {
 	if c := s.Restore(t, readertest.ARestore()).Cluster; c.Revision != 90 {
 		t.Errorf("clients are said to have seen revision %d", c.Revision)
 	}
+}
+
+// startVerdict returns the message with which an observed restore waits, or the one with which it is refused.
+func startVerdict(o restore.Observed) (waits, refuses string) {
+	blocker := o.StartBlocker()
+	if blocker.Refuses() {
+		return "", blocker.Message()
+	}
+	return blocker.Message(), ""
 }
 
 // encrypts has the cluster name a Secret for the private key of its backups.
@@ -199,13 +216,11 @@ func TestUnusableBackups(t *testing.T) {
 			s, backup := readertest.BackedUp(), readertest.AGoodBackup()
 			c.change(s, backup)
 			o := s.Add(backup).Restore(t, readertest.ARestore())
-			for _, side := range [][2]string{{o.Backup.Message, c.waits}, {o.Refused.Message, c.refuses}} {
+			waits, refuses := startVerdict(o)
+			for _, side := range [][2]string{{waits, c.waits}, {refuses, c.refuses}} {
 				if side[1] == "" && side[0] != "" || !strings.HasPrefix(side[0], side[1]) {
 					t.Errorf("it says %q, expected is %q", side[0], side[1])
 				}
-			}
-			if differs := name == "one that differs"; differs != (o.BackupDiffers != "") {
-				t.Errorf("it differs: %q", o.BackupDiffers)
 			}
 		})
 	}
@@ -215,8 +230,9 @@ func TestUnusableBackups(t *testing.T) {
 func TestTheMissingKeyOfAnArchive(t *testing.T) {
 	s := encrypts(readertest.BackedUp(), "missing").Add(readertest.AGoodBackup())
 	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Spec.Latest = true }))
-	if want := "Secret missing in encryption.identitySecret does not exist"; !strings.HasPrefix(o.Backup.Message, want) {
-		t.Errorf("it says %q, expected is %q", o.Backup.Message, want)
+	const want = "Secret missing in encryption.identitySecret does not exist"
+	if waits, _ := startVerdict(o); !strings.HasPrefix(waits, want) {
+		t.Errorf("it says %q, expected is %q", waits, want)
 	}
 }
 
@@ -255,8 +271,9 @@ func TestTheLatestOfAnArchiveThatHasMoved(t *testing.T) {
 		s.Cluster.Spec.Backup.Store, backup.Status.Store = c.is, &c.was
 		for latest, want := range map[bool]bool{true: c.refused, false: false} {
 			o := s.Add(backup.DeepCopy()).Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) { r.Spec.Latest = latest }))
-			if got := strings.Contains(o.Refused.Message, "is not in the store that the cluster's continuous archive"); got != want {
-				t.Errorf("%s, latest: %v: it says %q", name, latest, o.Refused.Message)
+			_, refuses := startVerdict(o)
+			if strings.Contains(refuses, "is not in the store that the cluster's continuous archive") != want {
+				t.Errorf("%s, latest: %v: it says %q", name, latest, refuses)
 			}
 			s.Objects = s.Objects[:len(s.Objects)-1]
 		}
@@ -271,8 +288,9 @@ func TestAnArchiveBesideABackupOfAnotherMinor(t *testing.T) {
 	} {
 		backup := readertest.AGoodBackup()
 		backup.Status.Version = version
-		if o := readertest.BackedUp().Add(backup).Restore(t, readertest.ARestore(target)); !o.Refused.IsZero() || !o.Backup.IsZero() {
-			t.Errorf("%s: %s%s", version, o.Refused.Message, o.Backup.Message)
+		o := readertest.BackedUp().Add(backup).Restore(t, readertest.ARestore(target))
+		if blocker := o.StartBlocker(); !blocker.IsZero() {
+			t.Errorf("%s: %s", version, blocker.Message())
 		}
 	}
 }

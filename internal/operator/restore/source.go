@@ -3,11 +3,8 @@ package restore
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/Masterminds/semver/v3"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -18,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
@@ -25,6 +23,7 @@ import (
 // backupToRestore is whether the backup can be restored.
 func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *Observed) error {
 	name := built.Spec.BackupRef.Name
+	observed.Backup = restoreplan.Backup{Name: name, ReadsArchive: built.ReadsArchive()}
 	if name == "" {
 		return r.ownArchive(ctx, built, observed)
 	}
@@ -32,7 +31,7 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); err != nil {
 		return err
 	} else if !exists {
-		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s in spec.backupRef does not exist: create it, or delete this object", name)}
+		observed.Backup.Missing = true
 		return nil
 	}
 	built.Backup = catalog.Backup{EtcdBackup: backup, Agents: r.Agents}
@@ -46,63 +45,50 @@ func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *O
 	if observed.Cluster.QuorumLost {
 		observed.Reach = restoreReach(built)
 	}
-	r.checkBackup(ctx, built, observed)
+	r.readBackup(ctx, built, observed)
 	return r.oneNodeClaim(ctx, built, observed)
 }
 
-// checkBackup records why an existing EtcdBackup cannot be restored, or not yet.
-func (r *Reader) checkBackup(ctx context.Context, built *Target, observed *Observed) {
+// readBackup adds the state of an existing EtcdBackup.
+func (r *Reader) readBackup(ctx context.Context, built *Target, observed *Observed) {
 	backup := built.Backup.EtcdBackup
-	name, recorded := backup.Name, catalog.Conditions(backup)
-	complete, verified := recorded.Complete, recorded.Verified
+	conditions := catalog.Conditions(backup)
+	b := &observed.Backup
+	b.Deleting = !backup.DeletionTimestamp.IsZero()
+	b.OfOtherCluster = backup.Spec.ClusterRef.Name != built.Spec.ClusterRef.Name
+	b.Failed = backup.Status.Phase == v1alpha1.BackupPhaseFailed
+	b.Incomplete = conditions.Complete.Status != reporting.True
+	b.Message = conditions.Complete.Message
+	b.Version = backup.Status.Version
+	b.ArchiveMoved = archiveHasMoved(built.Backup)
+
+	// Missing data may have returned, and an archive does not need it. The agents find that out.
+	verified := conditions.Verified
+	b.VerificationFailed = verified.Status == reporting.False && verified.Reason != v1alpha1.ReasonDataMissing
+	b.VerificationMessage = verified.Message
 	available := cmp.Or(reporting.TimeOf(built.Status.AvailableAt), observed.Now)
-	observed.BackupVerifying = backup.Status.Phase == v1alpha1.BackupPhaseVerifying && built.Cluster.Lifecycle().VerifiesAfterStart(backup, available, observed.Now)
-	refuse := func(format string, values ...any) {
-		observed.Refused = reporting.Problem{Reason: v1alpha1.ReasonRefused, Message: fmt.Sprintf("EtcdBackup %s ", name) + fmt.Sprintf(format, values...)}
+	deferred := built.Cluster.Lifecycle().VerifiesAfterStart(backup, available, observed.Now)
+	b.Verifying = backup.Status.Phase == v1alpha1.BackupPhaseVerifying && deferred
+
+	if encryption := backup.Status.Encryption; encryption != nil {
+		b.Encrypted = true
+		b.Recipients = encryption.Recipients
+		b.HasIdentity = len(built.Backup.Identities(built.Cluster)) > 0
 	}
-	switch {
-	case !backup.DeletionTimestamp.IsZero():
-		refuse("is being deleted: choose another one")
-	case backup.Status.Phase == v1alpha1.BackupPhaseFailed:
-		refuse("has failed: choose another one (%s)", complete.Message)
-	case verified.Status == reporting.False && verified.Reason != v1alpha1.ReasonDataMissing: // Missing data may be back, and an archive does not need it. The agents find out.
-		refuse("failed verification: choose another one (%s)", verified.Message)
-		if !built.ReadsArchive() { // Else the archive may have another base.
-			observed.BackupDiffers = observed.Refused.Message
-		}
-	case complete.Status != reporting.True:
-		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is not complete: %s", name, complete.Message)}
-	case backup.Status.Encryption != nil && len(built.Backup.Identities(built.Cluster)) == 0:
-		refuse("is encrypted: set its spec.encryption to {recipients: [%s], identitySecret: {name: SECRET}}, where the Secret has the private key in %s, "+
-			"and create another EtcdRestore", strings.Join(backup.Status.Encryption.Recipients, ", "), task.KeyIdentity)
-	case built.Cluster.EtcdCluster != nil && !built.ReadsArchive() && !startsWithData(built.Version(), backup.Status.Version):
-		refuse("was taken from etcd %s, whose data etcd %s cannot open: the cluster must run the same or a later minor version", backup.Status.Version, built.Version())
-	case built.Spec.Latest && archiveHasMoved(built.Backup):
-		refuse("is not in the store that the cluster's continuous archive now uses: choose a backup from that store, or set pointInTime")
-	case losesEncryption(built, observed):
-		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf("EtcdBackup %s is encrypted, but the backups of EtcdCluster %s would not be. "+
-			"To continue, set its spec.backup.encryption, or add encryption: {recipients: []} to store them unencrypted", name, built.Cluster.Name)}
-	default:
-		observed.MovedStoreAdvice = built.Backup.MovedStoreAdvice()
-		if observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities()); !observed.Backup.IsZero() {
-			observed.Backup.Message += observed.MovedStoreAdvice
-		}
+	if !b.Incomplete {
+		b.MovedStoreAdvice = built.Backup.MovedStoreAdvice()
+		b.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities()).Message
 	}
 }
 
-// losesEncryption reports whether a restore that has not started would give encrypted data to a new or another cluster, which would back it up
-// unencrypted because its spec omits the setting. A drill takes no backups.
-func losesEncryption(built *Target, observed *Observed) bool {
-	c, backup := built.Cluster, built.Backup
-	pending := cmp.Or(observed.Recorded.Phase, v1alpha1.RestorePhasePending) == v1alpha1.RestorePhasePending
-	if !pending || backup.Status.Encryption == nil || c.EtcdCluster == nil || c.Spec.Backup == nil {
+// isEncryptionUnset reports whether a cluster has a store, and the user has not chosen whether to encrypt its backups.
+// The cluster chart writes an empty list of recipients so that Helm can roll back, which is not the user's choice.
+func isEncryptionUnset(c resources.Cluster) bool {
+	if c.Spec.Backup == nil {
 		return false
 	}
-	// The cluster chart writes an empty list of recipients so that Helm can roll back. That is not the user's choice.
-	if stated := c.Spec.Backup.Encryption; stated != nil && (len(stated.Recipients) > 0 || c.Annotations["etcd-cluster/encryption"] != "unset") {
-		return false
-	}
-	return !naming.IsDrill(c.EtcdCluster) && (observed.Cluster.AwaitsFirstData || backup.Spec.ClusterRef.Name != c.Name)
+	stated := c.Spec.Backup.Encryption
+	return stated == nil || (len(stated.Recipients) == 0 && c.Annotations["etcd-cluster/encryption"] == "unset")
 }
 
 // ownArchive locates the archive of the restored cluster itself. If an EtcdBackup is next to it, the agent refuses an archive that ends before that backup.
@@ -112,8 +98,7 @@ func (r *Reader) ownArchive(ctx context.Context, built *Target, observed *Observ
 		return nil
 	}
 	if c.Spec.Backup == nil {
-		observed.Backup = reporting.Problem{Reason: v1alpha1.ReasonWaiting, Message: fmt.Sprintf(
-			"EtcdCluster %s has no spec.backup, so its archive cannot be located: set spec.backup.store, or create an EtcdRestore with spec.backupRef", c.Name)}
+		observed.Backup.NoStore = true
 		return nil
 	}
 	backups, err := catalog.CachedBackups(ctx, r.Cache, c.EtcdCluster)
@@ -127,7 +112,7 @@ func (r *Reader) ownArchive(ctx context.Context, built *Target, observed *Observ
 	if observed.Cluster.QuorumLost {
 		observed.Reach = restoreReach(built)
 	}
-	observed.Backup = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities())
+	observed.Backup.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built.Backup, built.Identities()).Message
 	return nil
 }
 
@@ -182,17 +167,6 @@ func (r *Reader) oneNodeClaim(ctx context.Context, built *Target, observed *Obse
 		observed.OneNodeClaim = claim.Name
 	}
 	return nil
-}
-
-// startsWithData is whether etcd of a version starts with the data of another one. Each minor knows that of all before it since 3.5 (schemaChanges in
-// server/storage/schema/schema.go), and 3.5 knows that of 3.4.
-func startsWithData(version, made string) bool {
-	runs, errRuns := semver.NewVersion(version)
-	from, errFrom := semver.NewVersion(made)
-	if errRuns != nil || errFrom != nil || runs.Major() != from.Major() || runs.Minor() < from.Minor() {
-		return false
-	}
-	return from.Minor() >= 5 || runs.Minor() == from.Minor()+1
 }
 
 // safety reads the backups that are taken before the restore and before its rollback.

@@ -104,6 +104,11 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 		Available:   meta.IsStatusConditionTrue(status.Conditions, v1alpha1.ConditionAvailable),
 		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.Lifecycle().RestoredRevision(), RequiresPlacement: RequiresPlacement(c),
 	}
+	seen.Name = c.Name
+	seen.Version = Target{Cluster: c}.Version()
+	seen.Migrating = c.Lifecycle().Migrating()
+	seen.MigrationConfirmed = seen.Migrating && c.Spec.Migration.Stage == v1alpha1.MigrationConfirm
+	seen.EncryptionUnset = isEncryptionUnset(c)
 	seen.Auth = restoreplan.ClusterAuth{Mode: c.Spec.Security.Auth.Mode, Declared: c.DeclaredNames(), ClientTLS: c.TLS().TalksTLS(state.PlaneClient)}
 	var err error
 	if seen.AwaitsFirstData, err = inventory.AwaitsFirstData(ctx, r.Reader, c); err != nil {

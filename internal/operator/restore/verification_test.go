@@ -22,8 +22,8 @@ func TestSlowRecovery_WaitsForTheVerificationOfItsBackup(t *testing.T) {
 			r.Spec.BackupRef.Name, r.Status.Phase = backup.Name, v1alpha1.RestorePhaseComparing
 			r.Status.AvailableAt = new(metav1.NewTime(readertest.Now.Add(-available)))
 		})
-		if observed := s.Add(backup).Restore(t, restore); observed.BackupVerifying != waits {
-			t.Errorf("%s after the cluster became available, the restore waits: %t", available, observed.BackupVerifying)
+		if observed := s.Add(backup).Restore(t, restore); observed.Backup.Verifying != waits {
+			t.Errorf("%s after the cluster became available, the restore waits: %t", available, !waits)
 		}
 	}
 }

@@ -12,7 +12,14 @@ type Decision struct {
 	Report       Report
 	Events       []reporting.Event
 	RequeueAfter time.Duration
+
+	// worded reports that this decision has set the message. Otherwise the recorded one stays.
+	worded bool
+	// hasCommands reports that the message has the commands that confirm the restore and roll it back.
+	hasCommands bool
 }
+
+func (d *Decision) add(actions ...Action) { d.Actions = append(d.Actions, actions...) }
 
 // Action is something to do. Actions are carried out in their order, until one fails.
 type Action interface{ action() }

@@ -20,30 +20,39 @@ func nameTaken(restore string, key AgentKey) string {
 	return fmt.Sprintf("Job %s exists and does not belong to this restore: delete it, or rename the restore", JobName(restore, key))
 }
 
-// onEachVolume has an agent of a kind work on the volumes of each member, until all have done it. One that fails is started again.
-func (o Observation) onEachVolume(d *Decision, kind Kind) (done bool, trouble string) {
-	done = true
+// volumeWork is the state of the agents of one kind.
+type volumeWork struct {
+	actions []Action
+	done    bool
+	// trouble is why one of the agents makes no progress.
+	trouble string
+}
+
+// onEachVolume plans an agent of a kind for the volumes of each member. One that fails is started again.
+func (o Observation) onEachVolume(kind Kind) volumeWork {
+	work := volumeWork{done: true}
 	for i, member := range o.Recorded.Members {
 		key := AgentKey{kind, i}
 		agent := o.Agents[key]
+		problem := cmp.Or(o.outOfReach(kind, member), agent.Message)
 		switch {
 		case agent.Ended && !agent.Failed, o.doesWithout(kind, member):
 			continue
 		case agent.Foreign:
-			trouble = nameTaken(o.Name, key)
+			work.trouble = nameTaken(o.Name, key)
 		case o.Claims[member].Missing:
-			continue // There is nothing that could be brought back, or deleted.
+			continue // There is no data to roll back or to delete.
 		case !agent.Exists:
-			d.Actions = append(d.Actions, StartAgent{key, member})
+			work.actions = append(work.actions, StartAgent{key, member})
 		case agent.Ended && !agent.Terminating:
-			d.Actions = append(d.Actions, RemoveAgent{key})
-			trouble = fmt.Sprintf("%s: %s", member, agent.Message)
-		case cmp.Or(o.outOfReach(kind, member), agent.Message) != "":
-			trouble = fmt.Sprintf("%s: %s", member, cmp.Or(o.outOfReach(kind, member), agent.Message))
+			work.actions = append(work.actions, RemoveAgent{key})
+			work.trouble = fmt.Sprintf("%s: %s", member, agent.Message)
+		case problem != "":
+			work.trouble = fmt.Sprintf("%s: %s", member, problem)
 		}
-		done = false
+		work.done = false
 	}
-	return done, trouble
+	return work
 }
 
 // renewAgents removes agents that do not run, and would begin with a pod that nobody wants any more; others take their places. Somebody has mended what kept
@@ -60,23 +69,37 @@ func (o Observation) renewAgents(d *Decision) {
 	}
 }
 
-// removeAgents removes the agents of a kind, and tells whether there still are some that have to be waited for. One that only reads is not, if its node is lost.
-func (o Observation) removeAgents(d *Decision, kind Kind) (left bool) {
-	for i := range len(o.Recorded.Members) + len(o.Recorded.LeftBehind) { // Those that looked at volumes did so before it was settled who is left behind.
-		key := AgentKey{kind, i}
-		agent := o.Agents[key]
-		switch {
-		case !agent.Exists || agent.Foreign:
-			continue
-		case agent.IsStranded() && (kind == Check || kind == Examine || kind == Bind):
-			d.Actions = append(d.Actions, AbandonAgent{key})
-		case !agent.Terminating:
-			d.Actions = append(d.Actions, RemoveAgent{key})
+// ownAgents returns the existing agents of a kind. Examine agents may also exist for members that were excluded later.
+func (o Observation) ownAgents(kind Kind) (keys []AgentKey) {
+	for i := range len(o.Recorded.Members) + len(o.Recorded.LeftBehind) {
+		if key := (AgentKey{kind, i}); o.Agents[key].Exists && !o.Agents[key].Foreign {
+			keys = append(keys, key)
 		}
-		lost := i < len(o.Recorded.Members) && o.isLost(o.Recorded.Members[i]) // Nothing uses its volume again.
-		left = left || !lost && (agent.LostOn == "" || !o.mayLinger(i))
 	}
-	return left
+	return keys
+}
+
+// removals returns the actions that remove the agents of a kind. One that only reads is abandoned if its node is lost.
+func (o Observation) removals(kind Kind) (actions []Action) {
+	onlyReads := kind == Check || kind == Examine || kind == Bind
+	for _, key := range o.ownAgents(kind) {
+		switch agent := o.Agents[key]; {
+		case agent.IsStranded() && onlyReads:
+			actions = append(actions, AbandonAgent{key})
+		case !agent.Terminating:
+			actions = append(actions, RemoveAgent{key})
+		}
+	}
+	return actions
+}
+
+// agentsRemain reports whether the restore has to wait for agents of a kind to be removed.
+func (o Observation) agentsRemain(kind Kind) bool {
+	members := o.Recorded.Members
+	return slices.ContainsFunc(o.ownAgents(kind), func(key AgentKey) bool {
+		unused := key.Index < len(members) && o.isLost(members[key.Index]) // Nothing uses its volume again.
+		return !unused && (o.Agents[key].LostOn == "" || !o.mayLinger(key.Index))
+	})
 }
 
 // releaseVolumes removes the agents that have looked at volumes as soon as that is done: a person may take days to confirm the restore. Kubernetes deletes no
@@ -86,9 +109,9 @@ func (o Observation) releaseVolumes(d *Decision) {
 	if slices.Contains([]v1alpha1.RestorePhase{"", v1alpha1.RestorePhasePending, v1alpha1.RestorePhaseChecking, v1alpha1.RestorePhaseRollingBack}, phase) || phase.Finished() {
 		return // These are removed at the end.
 	}
-	o.removeAgents(d, Check)
+	d.add(o.removals(Check)...)
 	if len(o.Recorded.Survivors) > 0 {
-		o.removeAgents(d, Examine)
+		d.add(o.removals(Examine)...)
 	}
 }
 

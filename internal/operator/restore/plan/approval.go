@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -27,29 +26,38 @@ type Request struct {
 	Continues bool
 }
 
-// Hold returns the decision for a restore that may not start without an approval. Only the approval ends that wait.
-func (q Request) Hold(now time.Time) (d Decision, held bool) {
+func isApproved(o Observation) Blocker { return o.Request.Approval() }
+
+// Approval returns why a restore may not start without an approval. Only the approval ends that wait.
+func (q Request) Approval() Blocker {
 	if q.isExempt() {
-		return d, false
+		return Blocker{}
 	}
-	restore, recorded := q.Restore, Report(q.Restore.Status)
-	c := recorded.Condition()
-	if !lifecycle.AwaitsApproval(restore) {
-		cause := q.repetition()
-		if cause == "" {
-			return d, false
-		}
-		c = reporting.Condition{Type: v1alpha1.ConditionComplete, Status: reporting.False, Reason: v1alpha1.ReasonAwaitingApproval, Message: fmt.Sprintf(
-			"Not started, because %s. If a tool has recreated this object, delete it and remove it from Git. "+
-				"To restore anyway and overwrite later writes, set spec.approvedUID in Git, or run: %s",
-			cause, kubectl.Namespace(restore.Namespace).ApproveRestore(restore.Name, string(restore.UID)))}
+	r := q.Restore
+	if lifecycle.AwaitsApproval(r) {
+		return Blocker{Reason: stillUnapproved, Cause: Report(r.Status).Condition().Message}
 	}
-	d.Report = recorded
-	d.Report.Phase, d.Report.ObservedGeneration = v1alpha1.RestorePhasePending, restore.Generation
-	d.Report.Conditions = reporting.WithCondition(recorded.Conditions, reporting.Following(c, recorded.Condition(), now))
+	reason, cause := q.repetition()
+	namespace := kubectl.Namespace(r.Namespace)
+	return Blocker{Reason: reason, Cause: cause, Namespace: namespace, Name: r.Name, Other: string(r.UID)}
+}
+
+// AwaitApproval returns the decision for a restore that waits for an approval.
+func AwaitApproval(blocker Blocker, recorded Report, generation int64, now time.Time) Decision {
+	c := reporting.Condition{
+		Type:    v1alpha1.ConditionComplete,
+		Status:  reporting.False,
+		Reason:  v1alpha1.ReasonAwaitingApproval,
+		Message: blocker.Message(),
+	}
+	d := Decision{Report: recorded}
+	d.Report.Phase = v1alpha1.RestorePhasePending
+	d.Report.ObservedGeneration = generation
+	following := reporting.Following(c, recorded.Condition(), now)
+	d.Report.Conditions = reporting.WithCondition(recorded.Conditions, following)
 	d.Report.SetReadiness(now, c, true)
 	d.Events = reporting.EventIfNew(c, recorded.Condition(), true)
-	return d, true
+	return d
 }
 
 // isExempt reports whether a restore needs no approval: it has one, will change nothing, or is the operator's own.
@@ -59,30 +67,34 @@ func (q Request) isExempt() bool {
 		return true
 	}
 	_, automatic := r.Annotations[naming.AnnotationOutOfReach]
-	bootstraps := q.Cluster != nil && lifecycle.Of(q.Cluster).Bootstrap() != nil && r.Name == naming.BootstrapRestore(q.Cluster.Name)
+	bootstraps := Bootstraps(r, q.Cluster)
 	canceled := r.DeletionTimestamp != nil || r.Spec.Completion == v1alpha1.CompleteByRollBack && r.Generation > 1
 	return lifecycle.IsApproved(r) || canceled || r.Spec.Keys != nil && r.Spec.Keys.DryRun || automatic || bootstraps
 }
 
-// repetition returns why a restore may have run before, or "".
-func (q Request) repetition() string {
+// Bootstraps reports whether the operator has created a restore for the initial data of a cluster, which may be nil.
+func Bootstraps(r *v1alpha1.EtcdRestore, c *v1alpha1.EtcdCluster) bool {
+	return c != nil && lifecycle.Of(c).Bootstrap() != nil && r.Name == naming.BootstrapRestore(c.Name)
+}
+
+// repetition returns why a restore may have run before.
+func (q Request) repetition() (reason BlockerReason, cause string) {
 	r, c := q.Restore, q.Cluster
 	decided := r.Spec.Completion == v1alpha1.CompleteNow || r.Spec.Completion == v1alpha1.CompleteByRollBack
 	switch {
 	case c != nil && slices.Contains(c.Status.Restores, r.Name), q.HasSafetyBackup:
-		return "an EtcdRestore with this name has already run or waited for an approval"
+		return nameUsed, ""
 	case r.Spec.ApprovedUID != "":
-		return "spec.approvedUID is the UID of another EtcdRestore"
+		return otherApproved, ""
 	case decided && r.Status.Phase == "":
-		return "it was created with spec.completion " + string(r.Spec.Completion)
+		return createdDecided, string(r.Spec.Completion)
 	case c == nil || !q.Continues:
-		return ""
 	case q.isEarly():
-		return fmt.Sprintf("EtcdCluster %s continues an earlier cluster, and had not served for an hour when this restore was created", c.Name)
+		return createdEarly, c.Name
 	case q.namesEarlierData():
-		return fmt.Sprintf("EtcdCluster %s continues an earlier cluster, and this restore names data from before it was created", c.Name)
+		return namesEarlierData, c.Name
 	}
-	return ""
+	return BlockerReason{}, ""
 }
 
 // isEarly reports whether the sync that created the cluster may also have created the restore. A recovery from a survivor
@@ -107,7 +119,10 @@ func (q Request) namesEarlierData() bool {
 	return source != nil && spec.Revision != 0 && spec.Revision <= source.Revision
 }
 
-// awaitsStore reports whether only the check of the cluster's store can show whether the restore needs an approval.
-func (q Request) awaitsStore() bool {
-	return !q.isExempt() && q.Cluster != nil && lifecycle.Of(q.Cluster).AwaitsStore()
+func storeIsChecked(o Observation) Blocker {
+	q := o.Request
+	if !o.Cluster.AwaitsFirstData || q.isExempt() || q.Cluster == nil {
+		return Blocker{}
+	}
+	return blockedIf(lifecycle.Of(q.Cluster).AwaitsStore(), storeUnchecked)
 }

@@ -45,25 +45,30 @@ const needsAuthMode = "The data requires authentication, but the EtcdCluster has
 	"auth: {mode: Enabled, rootSecret: {name: SECRET}} to spec.security, where the Secret has the data's root password; " +
 	"or auth: {mode: Disabled} to give all clients full access"
 
-// awaitsAuthMode reports whether an agent has refused protected data. It is replaced once that data is accepted.
-func (o Observation) awaitsAuthMode(d *Decision, kind Kind) (waits bool) {
+// refusedProtectedData returns the agents of a kind that have refused data that requires authentication.
+func (o Observation) refusedProtectedData(kind Kind) (keys []AgentKey) {
 	for i := range max(len(o.Recorded.Members), 1) {
 		key := AgentKey{kind, i}
-		agent := o.Agents[key]
-		if !agent.Failed || !agent.Protected || agent.Foreign {
-			continue
-		}
-		if waits = true; !o.Auth().Refuse && !agent.Terminating {
-			d.Actions = append(d.Actions, RemoveAgent{key})
+		if agent := o.Agents[key]; agent.Failed && agent.Protected && !agent.Foreign {
+			keys = append(keys, key)
 		}
 	}
-	switch {
-	case waits && !o.Auth().Refuse:
-		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, "Restarting the agents, because the cluster now accepts data that requires authentication")
-	case waits:
+	return keys
+}
+
+// awaitAuthMode waits until the cluster accepts data that requires authentication, and then replaces those agents.
+func (o Observation) awaitAuthMode(d *Decision, kind Kind) {
+	if o.Auth().Refuse {
 		o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoreBlocked, needsAuthMode)
+		return
 	}
-	return waits
+	for _, key := range o.refusedProtectedData(kind) {
+		if !o.Agents[key].Terminating {
+			d.add(RemoveAgent{key})
+		}
+	}
+	const message = "Restarting the agents, because the cluster now accepts data that requires authentication"
+	o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, message)
 }
 
 // recordAuth records how agents adapt the restored data to authentication. The decision is stored before the first volume is written,

@@ -9,62 +9,80 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// bindVolumes has new volumes provisioned where the members can run, and reports whether that is still in progress.
+// needsBinding reports whether new volumes have to be provisioned where the members can run.
 //
-// The first pod that uses a PVC decides its zone or node. Fill agents cannot enforce the members' required spreading, because the scheduler
-// ignores those that have finished. So one idle Bind agent stands in for each member until all PVCs are bound.
-func (o Observation) bindVolumes(d *Decision) bool {
-	unbound := o.membersWhere(func(_ int, member string) bool { return o.Claims[member].Missing || o.Claims[member].Unbound })
+// The first pod that uses a PVC decides its zone or node. Fill agents cannot enforce the members' required spreading,
+// because the scheduler ignores those that have finished. So one idle Bind agent stands in for each member until all
+// PVCs are bound.
+func (o Observation) needsBinding() bool {
 	filling := o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].Exists })
-	message := "Waiting for the agents that bind the PVCs to exit"
-	if o.Cluster.RequiresPlacement && len(unbound) > 0 && len(filling) == 0 {
-		// A zone may be down. A member without a volume has no data to lose, and its replacement joins when it can be scheduled.
-		if o.lastsFor(o.idleSince(Bind)) >= BlockedAfter && o.boundArePlaced(unbound) && o.keepsMajority(o.Recorded.Members, 0, unbound) {
-			o.recordLost(d, unbound)
-			return true
-		}
-		message = strings.Join(append([]string{"Waiting for the PVCs of " + strings.Join(unbound, ", ") + " to be bound"}, o.startBindAgents(d, unbound)...), "; ")
-	} else {
-		if !o.removeAgents(d, Bind) {
-			return false
-		}
-		if len(d.Actions) > 0 {
-			o.Recorded.ProgressedAt, d.Report.ProgressedAt = reporting.TimeTo(o.Now), reporting.TimeTo(o.Now) // The time limit starts again for the Fill agents.
-		}
+	return o.Cluster.RequiresPlacement && len(o.unboundMembers()) > 0 && len(filling) == 0
+}
+
+func (o Observation) unboundMembers() []string {
+	return o.membersWhere(func(_ int, member string) bool {
+		return o.Claims[member].Missing || o.Claims[member].Unbound
+	})
+}
+
+// bindVolumes runs the Bind agents.
+func (o Observation) bindVolumes(d *Decision) {
+	unbound := o.unboundMembers()
+	// A zone may be down. A member without a volume has no data to lose, and its replacement joins when it can.
+	blocked := o.lastsFor(o.idleSince(Bind)) >= BlockedAfter && o.boundArePlaced(unbound)
+	if blocked && o.keepsMajority(o.Recorded.Members, 0, unbound) {
+		o.recordLost(d, unbound)
+		return
 	}
+	actions, problems := o.bindAgents(unbound)
+	d.add(actions...)
+	waiting := "Waiting for the PVCs of " + strings.Join(unbound, ", ") + " to be bound"
+	o.reportBinding(d, join("; ", waiting, strings.Join(problems, "; ")))
+}
+
+// removeBindAgents waits until no Bind agent mounts a volume.
+func (o Observation) removeBindAgents(d *Decision) {
+	d.add(o.removals(Bind)...)
+	if len(d.Actions) > 0 { // The time limit starts again for the Fill agents.
+		d.Report.ProgressedAt = reporting.TimeTo(o.Now)
+		o.Recorded.ProgressedAt = d.Report.ProgressedAt
+	}
+	o.reportBinding(d, "Waiting for the agents that bind the PVCs to exit")
+}
+
+func (o Observation) reportBinding(d *Decision, message string) {
 	if o.stalled() {
 		o.rollBack(d, o.notFilled(message))
-		return true
+		return
 	}
 	reason := o.restoring(Bind)
 	if reason != v1alpha1.ReasonRestoreBlocked {
 		d.RequeueAfter = stepInterval // PVCs are not watched.
 	}
 	o.report(d, v1alpha1.RestorePhaseFilling, reason, message)
-	return true
 }
 
-// startBindAgents starts the missing Bind agents, and returns what keeps agents from running. Members that have volumes come first, so that
-// no new volume takes their place.
-func (o Observation) startBindAgents(d *Decision, unbound []string) (problems []string) {
+// bindAgents plans the missing Bind agents, and returns what keeps agents from running. Members that have volumes come
+// first, so that no new volume takes their place.
+func (o Observation) bindAgents(unbound []string) (actions []Action, problems []string) {
 	placed := o.boundArePlaced(unbound)
 	for i, member := range o.Recorded.Members {
 		key := AgentKey{Bind, i}
 		switch agent := o.Agents[key]; {
 		case o.isLost(member):
 		case o.Claims[member].Missing:
-			d.Actions = append(d.Actions, MakeClaims{Member: member})
+			actions = append(actions, MakeClaims{Member: member})
 		case agent.Foreign:
 			problems = append(problems, nameTaken(o.Name, key))
 		case !agent.Exists && (placed || !slices.Contains(unbound, member)):
-			d.Actions = append(d.Actions, StartAgent{key, member})
+			actions = append(actions, StartAgent{key, member})
 		case agent.Ended && !agent.Terminating:
-			d.Actions = append(d.Actions, RemoveAgent{key}) // It was evicted.
+			actions = append(actions, RemoveAgent{key}) // It was evicted.
 		case agent.Message != "":
 			problems = append(problems, fmt.Sprintf("%s: %s", member, agent.Message))
 		}
 	}
-	return problems
+	return actions, problems
 }
 
 // boundArePlaced reports whether the scheduler has dealt with the Bind agents of all members that have volumes.
@@ -75,19 +93,22 @@ func (o Observation) boundArePlaced(unbound []string) bool {
 	})) == 0
 }
 
-// replaceOutdatedPVCs follows a corrected spec.storage, and reports whether that is still in progress. The agents are removed
-// first, because they mount the PVCs.
-func (o Observation) replaceOutdatedPVCs(d *Decision) bool {
-	outdated := o.membersWhere(func(_ int, member string) bool { return o.Claims[member].Outdated })
-	if len(outdated) == 0 {
-		return false
-	}
-	if binding, filling := o.removeAgents(d, Bind), o.removeAgents(d, Fill); !binding && !filling {
+func (o Observation) outdatedMembers() []string {
+	return o.membersWhere(func(_ int, member string) bool { return o.Claims[member].Outdated })
+}
+
+// replaceOutdatedPVCs follows a corrected spec.storage. The agents are removed first, because they mount the PVCs.
+func (o Observation) replaceOutdatedPVCs(d *Decision) {
+	outdated := o.outdatedMembers()
+	d.add(o.removals(Bind)...)
+	d.add(o.removals(Fill)...)
+	if !o.agentsRemain(Bind) && !o.agentsRemain(Fill) {
 		for _, member := range outdated {
-			d.Actions = append(d.Actions, DeleteOutdatedPVCs{member})
+			d.add(DeleteOutdatedPVCs{member})
 		}
 	}
-	d.Report.ProgressedAt, d.RequeueAfter = reporting.TimeTo(o.Now), stepInterval
-	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Recreating the PVCs of "+strings.Join(outdated, ", ")+", because spec.storage has changed")
-	return true
+	d.Report.ProgressedAt = reporting.TimeTo(o.Now)
+	d.RequeueAfter = stepInterval
+	message := "Recreating the PVCs of " + strings.Join(outdated, ", ") + ", because spec.storage has changed"
+	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, message)
 }

@@ -37,21 +37,24 @@ func (o Observation) recordFreeze(r *Report) {
 	}
 }
 
-// excludeUnfrozen keeps unfrozen members out of a rollback that bumps the revision, because they would continue from another one.
-// If the rest is no majority, it cancels the bump instead. It reports whether it has decided, which it does once, before any volume changes.
-func (o Observation) excludeUnfrozen(d *Decision) bool {
+// unfrozenMembers returns the members that did not stop at the frozen revision, and are still part of the restore.
+func (o Observation) unfrozenMembers() []string {
+	return slices.DeleteFunc(slices.Clone(o.Recorded.UnfrozenMembers), o.isLost)
+}
+
+// excludeUnfrozen keeps those members out of a rollback that bumps the revision, because they would continue from
+// another one. If the rest is no majority, it cancels the bump instead. It runs once, before any volume changes.
+func (o Observation) excludeUnfrozen(d *Decision) {
 	r := o.Recorded
-	unfrozen := slices.DeleteFunc(slices.Clone(r.UnfrozenMembers), o.isLost)
-	switch {
-	case len(unfrozen) == 0:
-		return false
-	case o.keepsMajority(slices.Concat(r.Members, r.LeftBehind), int(r.EarlierLearners), unfrozen):
+	unfrozen := o.unfrozenMembers()
+	if o.keepsMajority(slices.Concat(r.Members, r.LeftBehind), int(r.EarlierLearners), unfrozen) {
 		o.recordLost(d, unfrozen)
-	default:
-		d.Report.EarlierRevision, d.Report.UnfrozenMembers, o.Recorded.EarlierRevision = 0, nil, 0
-		o.beginRollBack(d, r.Verdict) // Without a frozen revision, it changes nothing in the previous data.
+		return
 	}
-	return true
+	d.Report.EarlierRevision = 0
+	d.Report.UnfrozenMembers = nil
+	o.Recorded.EarlierRevision = 0
+	o.beginRollBack(d, r.Verdict) // Without a frozen revision, it changes nothing in the previous data.
 }
 
 // rollBackRevision is the revision that the earlier data is raised to when the cluster is given it back; 0 if it stays as it was. It can be
@@ -72,7 +75,7 @@ func (o Observation) notRaised() string {
 }
 
 // untouched is whether the restore has stopped the cluster, and done nothing to its volumes: their claims still say whose data they have,
-// which markDataUnconfirmed changes before the first of them is touched.
+// which unsettledMarks changes before the first of them is touched.
 func (o Observation) untouched() bool {
 	for i, member := range o.Recorded.Members {
 		if id := o.Claims[member].ClusterID; id != o.Recorded.EarlierClusterID || id == state.Unsettled || o.Agents[AgentKey{Fill, i}].Exists {

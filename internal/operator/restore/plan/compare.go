@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -14,35 +13,37 @@ import (
 // its leader looks every minute (DefaultCompactHashCheckTime in server/embed/config.go).
 const etcdCompares = 3 * time.Minute
 
+const verifying = "The cluster is available; verifying the restored data"
+
 // start lets the members run, and waits until they serve.
 func (o Observation) start(d *Decision) {
-	if !o.confirmData(d, o.Recorded.ClusterID) {
+	if actions := o.resumeActions(o.Recorded.ClusterID); len(actions) > 0 {
+		d.resume(actions)
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 		return
 	}
 	d.RequeueAfter = waitingInterval
 	// The Jobs hold the volumes. None may be left when the restore is confirmed: one that lost its pod would fill a volume once more.
-	switch filling := o.removeAgents(d, Fill); {
+	d.add(o.removals(Fill)...)
+	switch {
 	case o.Cluster.ClusterID != o.Recorded.ClusterID || !o.Cluster.Available:
-		says := o.Cluster.Message
-		if o.Cluster.Paused {
-			says = isPaused
-		}
-		waits := strings.TrimSuffix("Waiting for the cluster to be available: "+says, ": ")
+		cause := cmp.Or(isNotPaused(o).Message(), o.Cluster.Message)
+		waits := join(": ", "Waiting for the cluster to be available", cause)
 		if !o.hadNoData() && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= idleLimit {
 			waits += "; to return to the previous data, set spec.completion to RollBack"
 		}
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, waits)
 		return
-	case o.loseMembers(d, o.lostWhileStarting()):
+	case o.canLose(o.lostWhileStarting()):
+		o.recordLost(d, o.lostWhileStarting())
 		return
-	case filling:
+	case o.agentsRemain(Fill):
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the restore agents to exit")
 		d.RequeueAfter = stepInterval
 		return
 	}
 	d.Report.AvailableAt = reporting.TimeTo(o.Now)
-	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; verifying the restored data")
+	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
 	d.RequeueAfter = immediately
 }
 
@@ -52,9 +53,13 @@ func (o Observation) compare(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	o.keepNotes(d)
 	key := AgentKey{Compare, 0}
-	if d.Report.Verdict = cmp.Or(o.Recorded.Verdict, o.BackupDiffers); d.Report.Verdict != "" {
+	d.Report.Verdict = cmp.Or(o.Recorded.Verdict, failedVerification(o).Message())
+	if d.Report.Verdict != "" {
 		o.differs(d)
 		return
+	}
+	if o.deletionWaits() { // Otherwise the last error stays while the agent is started again.
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
 	}
 	switch agent := o.Agents[key]; {
 	case o.awaitsVerification(agent):
@@ -83,7 +88,7 @@ func (o Observation) compare(d *Decision) {
 		}
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; retrying verification: "+agent.Message)
 	case agent.Message != "":
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; verifying the restored data: "+agent.Message)
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying+": "+agent.Message)
 	}
 }
 
@@ -96,9 +101,10 @@ func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 	d.Report.NotCompared = reporting.Brief(why)
 	switch c := o.Cluster; {
 	case o.Completion == Manual:
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then "+confirmOrRollBack(o.Namespace, o.Name))
+		o.askUser(d, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then ")
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreBlocked, late+why+"; waiting for all members to agree: "+c.Message+"; or check the data, then "+confirmOrRollBack(o.Namespace, o.Name))
+		why += "; waiting for all members to agree: " + c.Message
+		o.askUser(d, v1alpha1.ReasonRestoreBlocked, late+why+"; or check the data, then ")
 	case len(o.Recorded.Members) > 1 && (agent.SaidAt.IsZero() || o.lastsFor(agent.SaidAt) < etcdCompares):
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, late+why+"; waiting for etcd's consistency check")
 	default:
@@ -169,5 +175,5 @@ func (r Report) dated(prefix string) string {
 
 // awaitsVerification reports whether only the deferred verification of the backup is left.
 func (o Observation) awaitsVerification(comparison reporting.Job) bool {
-	return o.BackupVerifying && comparison.Ended && !comparison.Failed
+	return o.Backup.Verifying && comparison.Ended && !comparison.Failed
 }

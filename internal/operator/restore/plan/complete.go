@@ -17,7 +17,7 @@ func (o Observation) awaitCompletion(d *Decision) {
 		if len(o.Recorded.LeftBehind) > 0 {
 			kept += ", and no member will be added"
 		}
-		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content()+kept+": "+confirmOrRollBack(o.Namespace, o.Name))
+		o.askUser(d, v1alpha1.ReasonRestored, o.content()+kept+": ")
 		return
 	}
 	o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, o.content()+"; the previous data is deleted")
@@ -27,20 +27,23 @@ func (o Observation) awaitCompletion(d *Decision) {
 // confirm has agents delete the earlier data of the cluster. That only frees space, whereas the pinned spec keeps the cluster from growing back
 // to its size and blocks the next restore. So the restore completes after confirmLimit even if some data is left.
 func (o Observation) confirm(d *Decision) {
-	done, trouble := o.onEachVolume(d, Confirm)
+	work := o.onEachVolume(Confirm)
+	d.add(work.actions...)
 	switch began := reporting.TimeOf(o.Recorded.ProgressedAt); {
-	case done:
+	case work.done:
 		d.Report.CompletedAt = reporting.TimeTo(o.Now)
 		o.finish(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, o.content())
 	case !began.IsZero() && o.lastsFor(began) >= confirmLimit:
-		left := o.withRefusal(strings.TrimSuffix(fmt.Sprintf("the previous data could not be deleted from %s, and uses disk space until you replace the member; %s",
-			strings.Join(o.unconfirmed(), ", "), trouble), "; "))
+		left := "the previous data could not be deleted from " + strings.Join(o.unconfirmed(), ", ") +
+			", and uses disk space until you replace the member"
+		left = o.withAPIError(join("; ", left, work.trouble))
 		d.Actions, d.Report.CompletedAt = nil, reporting.TimeTo(o.Now)
 		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonCompleted, Message: left})
 		o.finish(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, o.content()+"; "+left)
 	default:
 		d.RequeueAfter = stepInterval // Ephemeral containers are not watched.
-		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, strings.TrimSuffix(o.content()+"; deleting the previous data; "+trouble, "; "))
+		message := join("; ", o.content(), "deleting the previous data", work.trouble)
+		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, message)
 	}
 }
 

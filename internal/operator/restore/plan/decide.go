@@ -2,7 +2,6 @@ package plan
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -19,15 +18,15 @@ const (
 // Decide decides what happens next. The recorded phase says how far the restore is, and each step can be repeated: the phase is written
 // before anything is done, and the next phase begins only when the work of this one is seen to be done.
 func Decide(o Observation) Decision {
-	if d, held := o.Request.Hold(o.Now); held {
-		return d
+	if blocker := o.StartBlocker(); blocker.NeedsApproval() {
+		return AwaitApproval(blocker, o.Recorded, o.Generation, o.Now)
 	}
 	o.Recorded.correctTimes(o.Now)
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	o.decide(d)
 	o.reportDeletion(d)
-	o.tellRefusal(d)
+	o.reportAPIError(d)
 	o.giveUp(d)
 	o.releaseVolumes(d)
 	o.renewAgents(d)
@@ -45,15 +44,23 @@ func Decide(o Observation) Decision {
 
 // reportDeletion explains why a deleted EtcdRestore still exists.
 func (o Observation) reportDeletion(d *Decision) {
-	const notice = "The deletion waits, because the restored data is in use. "
-	c, commands := d.Report.Condition(), confirmOrRollBack(o.Namespace, o.Name)
-	if !o.Deleting || !o.hasBegun() || !o.goesOn() || d.Report.Phase != o.Recorded.Phase || strings.HasPrefix(c.Message, notice) {
+	if !o.deletionWaits() || !d.worded || d.Report.Phase != o.Recorded.Phase {
 		return
 	}
-	if c.Message = notice + c.Message; !strings.Contains(c.Message, commands) {
-		c.Message += "; to decide now, " + commands
+	c := d.Report.Condition()
+	c.Message = "The deletion waits, because the restored data is in use. " + c.Message
+	if !d.hasCommands {
+		c.Message += "; to decide now, " + confirmOrRollBack(o.Namespace, o.Name)
 	}
 	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, c)
+}
+
+func (o Observation) deletionWaits() bool { return o.Deleting && o.hasBegun() && o.goesOn() }
+
+// askUser reports a message that ends with the commands that confirm the restore and roll it back.
+func (o Observation) askUser(d *Decision, reason reporting.Reason, message string) {
+	o.report(d, o.Recorded.Phase, reason, message+confirmOrRollBack(o.Namespace, o.Name))
+	d.hasCommands = true
 }
 
 // setReadiness sets the conditions for deployment tools.
@@ -104,7 +111,8 @@ func (o Observation) decide(d *Decision) {
 		if phase == "" { // Else somebody has taken it away, as kubectl replace does. From its beginning, the restore would replace what clients have written since.
 			o.report(d, v1alpha1.RestorePhasePending, v1alpha1.ReasonWaiting, "Starting the restore")
 		}
-	case o.lacksBackup(d):
+	case !o.lostBackup().IsZero():
+		o.reportLostBackup(d)
 	default:
 		o.advance(d)
 	}
@@ -126,24 +134,27 @@ func (o Observation) rollbackRequested() bool {
 	return o.Deleting && !o.goesOn() || o.Completion == RollBackNow
 }
 
-// lacksBackup is whether the backup can no longer be restored that could be when the restore began. As long as the cluster serves, it goes on to do so: a
-// trial may have shown meanwhile that the backup is not what the cluster had, or somebody has deleted it. Once the members are told to stop, see [Observation.fillEach].
-func (o Observation) lacksBackup(d *Decision) bool {
-	phase := o.Recorded.Phase
-	switch {
-	case !o.isPreparing() || o.Survivor != nil:
-		return false
-	case phase == v1alpha1.RestorePhaseStopping && o.majorityIsBack() != "":
-		return false // It is over in any case: see [Observation.stopCluster].
-	case !o.Refused.IsZero():
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+o.Refused.Message)
-	case !o.Backup.IsZero():
-		o.report(d, phase, v1alpha1.ReasonWaiting, o.Backup.Message)
-		d.RequeueAfter = waitingInterval
-	default:
-		return false
+// lostBackup returns why the backup can no longer be restored, while the members still run. For the time after they
+// have stopped, see [Observation.fillEach].
+func (o Observation) lostBackup() Blocker {
+	isOver := o.Recorded.Phase == v1alpha1.RestorePhaseStopping && !isStillNeeded(o).IsZero()
+	if !o.isPreparing() || isOver {
+		return Blocker{}
 	}
-	return true
+	return backupBlocker(o)
+}
+
+func (o Observation) reportLostBackup(d *Decision) {
+	blocker := o.lostBackup()
+	if blocker.Refuses() {
+		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+blocker.Message())
+		return
+	}
+	o.block(d, o.Recorded.Phase, blocker)
+}
+
+func (o Observation) isPending() bool {
+	return !Begun(o.Recorded.Phase) && !o.Recorded.Phase.Finished()
 }
 
 // clusterReplaced is whether the EtcdCluster was deleted and made again since the restore began.
@@ -209,7 +220,7 @@ func (o Observation) advance(d *Decision) {
 	case v1alpha1.RestorePhaseConfirming:
 		o.confirm(d)
 	case v1alpha1.RestorePhaseRollingBack:
-		o.rollBack(d, "")
+		o.continueRollBack(d)
 	default: // The other phases are final, or belong to a restore of keys.
 	}
 }
@@ -227,6 +238,7 @@ func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason rep
 		status = reporting.True
 	}
 	d.Report.Phase = phase
+	d.worded = true
 	c := reporting.Condition{Type: v1alpha1.ConditionComplete, Status: status, Reason: reason, Message: message}
 	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, reporting.Following(c, o.Recorded.Condition(), o.Now))
 }

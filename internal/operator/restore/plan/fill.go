@@ -11,7 +11,6 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -22,20 +21,40 @@ const authDisabled = "authentication was turned off, because the EtcdCluster dis
 // fill has agents fill all volumes at the same time. Members may start only when all volumes, except those of lost members, have the same data.
 func (o Observation) fill(d *Decision) {
 	d.RequeueAfter = waitingInterval
-	if !o.Cluster.AwaitsFirstData && (o.Cluster.StoppedFor != o.Name || !o.Cluster.Stopped) {
+	c := o.Cluster
+	marks := o.unsettledMarks("")
+	if len(marks) == 0 {
+		marks = o.exclusionMarks()
+	}
+	switch {
+	case !c.AwaitsFirstData && (c.StoppedFor != o.Name || !c.Stopped):
 		o.stopAgain(d)
-		return
-	}
-	if o.Survivor != nil && len(o.Recorded.Survivors) == 0 {
+	case o.Survivor != nil && len(o.Recorded.Survivors) == 0:
 		o.examine(d)
-		return
-	}
-	if o.markDataUnconfirmed(d, "") || o.leaveBehind(d) {
+	case len(marks) > 0:
+		d.add(marks...)
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
+	case len(o.outdatedMembers()) > 0:
+		o.replaceOutdatedPVCs(d)
+	case o.needsBinding():
+		o.bindVolumes(d)
+	case o.agentsRemain(Bind):
+		o.removeBindAgents(d)
+	default:
+		d.add(o.removals(Bind)...) // Those of lost members are not waited for.
+		o.fillVolumes(d)
+	}
+}
+
+// fillVolumes runs the Fill agents, once the PVCs are ready for them.
+func (o Observation) fillVolumes(d *Decision) {
+	if lost := o.lostWhileFilling(); o.canLose(lost) {
+		o.recordLost(d, lost)
 		return
 	}
-	if o.preparesFill(d) {
+	if o.hadNoData() && len(o.refusedProtectedData(Fill)) > 0 {
+		o.awaitAuthMode(d, Fill)
 		return
 	}
 	filled, lacks, failed := o.fillEach(d)
@@ -70,11 +89,6 @@ func (o Observation) fill(d *Decision) {
 	d.RequeueAfter = immediately
 }
 
-// preparesFill reports whether something has to change before the agents can restore the volumes.
-func (o Observation) preparesFill(d *Decision) bool {
-	return o.replaceOutdatedPVCs(d) || o.bindVolumes(d) || o.loseMembers(d, o.lostWhileFilling()) || o.hadNoData() && o.awaitsAuthMode(d, Fill)
-}
-
 // dataTime returns the time of the restored data, or nil if it is unknown. A survivor's data ends when the quorum was lost.
 func (o Observation) dataTime(filled task.Filled) *metav1.Time {
 	at := filled.Time
@@ -89,7 +103,7 @@ func (o Observation) dataTime(filled task.Filled) *metav1.Time {
 
 // notFilled says that nothing has come of filling the volumes for too long.
 func (o Observation) notFilled(lacks string) string {
-	return fmt.Sprintf("restoring the volumes made no progress for %s: %s", o.fillLimit(), o.withRefusal(lacks))
+	return fmt.Sprintf("restoring the volumes made no progress for %s: %s", o.fillLimit(), o.withAPIError(lacks))
 }
 
 // fillEach has an agent fill the volume of each member, and tells what was filled, what is waited for, and what has failed.
@@ -107,8 +121,8 @@ func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed 
 			d.RequeueAfter = immediately
 		case agent.Foreign:
 			failed = append(failed, nameTaken(o.Name, key))
-		case !agent.Exists && !o.Backup.IsZero():
-			lacks = append(lacks, o.Backup.Message) // There is nothing to fill it with.
+		case !agent.Exists && !backupIsReady(o).IsZero():
+			lacks = append(lacks, backupIsReady(o).Message()) // There is nothing to fill it with.
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
 			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
@@ -120,7 +134,7 @@ func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed 
 		case agent.Ended:
 			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
 		default:
-			lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("restoring the volume of %s; %s", member, agent.Message), "; "))
+			lacks = append(lacks, join("; ", "restoring the volume of "+member, agent.Message))
 		}
 	}
 	return filled, lacks, failed
@@ -140,45 +154,6 @@ func (o Observation) estimate() string {
 		return ""
 	}
 	return " (" + strings.Join(known, "; ") + ")"
-}
-
-// markDataUnconfirmed has all claims say that nobody knows whose data they hold, before the first volume is given other data. An
-// EtcdCluster that is made again meanwhile would take a half-filled set of volumes for its own. Claims that say will already are left as
-// they are. It is whether a claim had to be marked.
-func (o Observation) markDataUnconfirmed(d *Decision, will string) bool {
-	found := false
-	for _, member := range o.Recorded.Members {
-		if id := o.Claims[member].ClusterID; id != "" && id != state.Unsettled && id != will {
-			d.Actions, found = append(d.Actions, MarkClaims{member, state.Unsettled}), true
-		}
-	}
-	return found
-}
-
-// confirmData has all claims say whose data they hold, and then lets the cluster run with it. It is whether that is done.
-func (o Observation) confirmData(d *Decision, id string) bool {
-	rollsBack := o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack
-	marked := !rollsBack || !o.takeBack(d)
-	d.RequeueAfter = stepInterval
-	for _, member := range o.Recorded.Members {
-		claim := o.Claims[member]
-		if o.isLost(member) || rollsBack && (member == o.Recorded.NewMember || o.doesWithout(RollBack, member)) {
-			// It lacks the data, or is no member of the earlier cluster.
-			if !claim.Missing && !claim.LeftBehind {
-				d.Actions, marked = append(d.Actions, LeaveClaims{member}), false
-			}
-			continue
-		}
-		if claim.ClusterID != id && !claim.Missing {
-			d.Actions, marked = append(d.Actions, MarkClaims{member, id}), false
-			d.RequeueAfter = immediately // The members wait for it.
-		}
-	}
-	if marked && (o.Cluster.StoppedFor == o.Name || o.Cluster.Restored != id) {
-		d.Actions = append(d.Actions, ResumeCluster{ClusterID: id, KeepPinned: !rollsBack})
-		return false
-	}
-	return marked
 }
 
 // RestoredSize returns the size of the largest restored database, or 0 if no agent has reported one.

@@ -5,10 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -58,56 +56,6 @@ func (o Observation) mayBeBack(leftBehind []string) bool {
 	return slices.ContainsFunc(leftBehind, func(member string) bool { return o.Places[member].Adrift || slices.Contains(o.LeaveBehind, member) })
 }
 
-// silentMembers says which members nobody knows of whether they run, and what to do about that. Two of them could be a majority that serves clients on the
-// other side of a network that is cut. So nothing begins before.
-func (o Observation) silentMembers() string {
-	var who []string
-	node := ""
-	for _, member := range o.Cluster.Members {
-		// On a node that does not answer etcd may run on, although Kubernetes has lost its volume.
-		if place := o.Places[member]; place.Silent != "" && !slices.Contains(o.LeaveBehind, member) && !o.isLost(member) {
-			who, node = append(who, fmt.Sprintf("%s on node %s", member, place.Silent)), place.Silent
-		}
-	}
-	if len(who) == 0 {
-		return ""
-	}
-	mistyped := ""
-	for _, name := range o.LeaveBehind {
-		if !slices.Contains(o.Cluster.Members, name) {
-			mistyped = fmt.Sprintf(". It lists %s, but the members are %s", name, strings.Join(o.Cluster.Members, ", "))
-		}
-	}
-	return fmt.Sprintf("members may still be running on unreachable nodes: %s. Recover the nodes, or add nodes that can access their volumes. "+
-		"If a machine is off, run: %s. To continue without a member regardless, list it in spec.leaveBehind",
-		strings.Join(who, ", "), kubectl.MarkOutOfService(node)) + mistyped
-}
-
-// doomedData says whose data would be lost for good if the members stopped, and what to do about that; empty if it can be done without. Of several survivors
-// each may be the one with the latest log. For a backup, those that keep what they have suffice if they are a majority: the cluster can be given that back.
-func (o Observation) doomedData() string {
-	var doomed []string
-	kept := 0
-	for _, member := range o.Cluster.Members {
-		switch {
-		case o.isGivenUp(member):
-		case !o.Places[member].Doomed:
-			kept++
-		case o.Survivor == nil, o.maySurvive(member):
-			doomed = append(doomed, member)
-		}
-	}
-	way := "a rollback would be impossible; replace these members with the annotation etcd.etcd.io/replace-members on the EtcdCluster"
-	switch {
-	case len(doomed) == 0, o.Survivor == nil && kept >= state.Quorum(len(o.Cluster.Members)):
-		return ""
-	case o.Survivor != nil:
-		way = "save it with etcdctl snapshot save, import the file, and restore it with another EtcdRestore"
-	}
-	return fmt.Sprintf("the PVCs of %s are terminating, so their data will be deleted when the pods stop: %s. To continue without that data, list the members in spec.leaveBehind",
-		strings.Join(doomed, ", "), way)
-}
-
 // abandonPods has the pods forgotten of members that are left behind, or were removed before, if their nodes have not stopped them. Without its pod a member
 // has no DNS name, by which the others would find it, and no Service leads to it. Its node stops it when it is back.
 func (o Observation) abandonPods(d *Decision) {
@@ -117,27 +65,6 @@ func (o Observation) abandonPods(d *Decision) {
 			d.Actions = append(d.Actions, AbandonPod{member})
 		}
 	}
-}
-
-// leaveBehind has the claims of members that are left behind say so: no member runs on them again. It is whether one had to be marked.
-func (o Observation) leaveBehind(d *Decision) (marked bool) {
-	for _, member := range o.Recorded.LeftBehind {
-		if claim := o.Claims[member]; !claim.Missing && !claim.LeftBehind {
-			d.Actions, marked = append(d.Actions, LeaveClaims{member}), true
-		}
-	}
-	return marked
-}
-
-// takeBack undoes that, when the cluster is given back what it had. It is whether a claim had to be marked. As long as one says that its member is left behind, the
-// member does not run, and counts as gone. One that an earlier roll-back has left behind has other data, and two of these would serve them.
-func (o Observation) takeBack(d *Decision) (marked bool) {
-	for _, member := range o.Recorded.LeftBehind {
-		if claim := o.Claims[member]; (claim.LeftBehind || claim.LeftInPart) && claim.ClusterID == o.Recorded.EarlierClusterID && !o.isLost(member) {
-			d.Actions, marked = append(d.Actions, TakeBackClaims{member}), true
-		}
-	}
-	return marked
 }
 
 // doesWithout is whether agents of a kind have nothing to do on the volumes of a member. Data that nobody can reach need not be deleted. But without its

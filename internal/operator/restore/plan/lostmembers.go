@@ -23,19 +23,17 @@ func (o Observation) isUnreachable(member string) bool {
 	return o.isGivenUp(member) || o.Places[member].Silent != "" || o.lostOn(member) != ""
 }
 
-// loseMembers records members as lost if the rest is a majority, and reports whether it did. A minority cannot commit writes if it still runs,
-// and every acknowledged write is on one of the others. A restore from a survivor loses no member: any of them may have the latest log.
-func (o Observation) loseMembers(d *Decision, members []string) bool {
-	r := o.Recorded
+// canLose reports whether the restore can continue without some members, because the rest is a majority. A minority
+// cannot commit writes if it still runs, and every acknowledged write is on one of the others. A recovery from a
+// survivor loses no member: any of them may have the most recent WAL.
+func (o Observation) canLose(members []string) bool {
+	r, c := o.Recorded, o.Cluster
 	earlier := slices.Concat(r.Members, r.LeftBehind)
-	switch {
-	case len(members) == 0, o.Survivor != nil, !o.keepsMajority(earlier, int(r.EarlierLearners), members):
+	if len(members) == 0 || o.Survivor != nil || !o.keepsMajority(earlier, int(r.EarlierLearners), members) {
 		return false
-	case len(o.Cluster.Members) > 0 && !o.keepsMajority(o.Cluster.Members, o.Cluster.Learners, members):
-		return false // Members may have been replaced since the volumes were restored.
 	}
-	o.recordLost(d, members)
-	return true
+	// Members may have been replaced since the volumes were restored.
+	return len(c.Members) == 0 || o.keepsMajority(c.Members, c.Learners, members)
 }
 
 func (o Observation) recordLost(d *Decision, members []string) {

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
@@ -47,8 +48,10 @@ type Observation struct {
 	// HasFinalizer is whether the EtcdRestore has our finalizer, by which nothing is left half done.
 	HasFinalizer bool
 	Completion   Completion
-	// CheckWanted is whether all that is to be restored is read through before anything is touched.
-	CheckWanted bool
+	// Latest is spec.latest.
+	Latest bool
+	// Bootstraps reports whether the operator has created the restore for the cluster's initial data.
+	Bootstraps bool
 	// SafetyWanted is whether the cluster is backed up before.
 	SafetyWanted bool
 	// Bump is by how much revisions are raised at least; 0 if they are to stay.
@@ -66,31 +69,22 @@ type Observation struct {
 	Places map[string]Place
 	// Request decides whether the restore may start without an approval.
 	Request Request
-	// Unasked is why nobody has asked to have what the cluster has replaced by this restore; empty if somebody has.
-	Unasked string
-	// Backup is why the backup cannot be restored: not now, or with Refused never.
-	Backup  reporting.Problem
-	Refused reporting.Problem
-	// MovedStoreAdvice is appended to messages about reading a backup in the cluster's earlier store.
-	MovedStoreAdvice string
+	// Backup is the data to restore. It is empty for a recovery from a survivor.
+	Backup Backup
 	// Drill reports whether the restore belongs to a drill, whose cluster has no clients.
 	Drill bool
 	// OwnData reports whether the restored data was backed up from this cluster.
 	OwnData bool
 	// KeepsLeases reports whether the data is to have all its leases, whatever its age.
 	KeepsLeases bool
-	// BackupDiffers is why the backup is known by now not to be what its cluster had: its trial may end long after the restore has begun.
-	BackupDiffers string
-	// BackupVerifying reports that this verification was deferred for the restore, which therefore waits for its result.
-	BackupVerifying bool
 	// Reach compares what is restored with what the members still have after a quorum loss.
 	Reach Reach
 	// TrialTook is how long the trial of the backup took, if there was one: about what it takes to fill a volume.
 	TrialTook time.Duration
 	// OneNodeClaim is the claim of the backup's store if only one node at a time can mount it, and several volumes are to be made; else it is empty.
 	OneNodeClaim string
-	// BlockedBy is another EtcdRestore into the same cluster, which comes first.
-	BlockedBy reporting.Problem
+	// Ahead is another EtcdRestore into the same cluster that comes first, or nil.
+	Ahead *v1alpha1.EtcdRestore
 	// Safety is the safety backup.
 	Safety Safety
 	// Discarded is the backup before a rollback. It has no name if there is no store for it.
@@ -100,8 +94,8 @@ type Observation struct {
 	Agents map[AgentKey]reporting.Job
 	// Preflight is why the pods that are needed after the members stop could not start, see [Observation.NeedsPreflight].
 	Preflight string
-	// Refusal is what the API server said when it refused the last step, as for a quota; empty if it did not.
-	Refusal string
+	// APIError is the error with which the API server has rejected the last action, if it has.
+	APIError string
 	// Recorded is the status as it was last written.
 	Recorded Report
 }
@@ -109,6 +103,12 @@ type Observation struct {
 // Cluster is the EtcdCluster.
 type Cluster struct {
 	Exists bool
+	// Name is its name, and Version the version of etcd that its members run, or will run.
+	Name, Version string
+	// Migrating reports whether it is taking over another etcd, and MigrationConfirmed that this cannot be aborted.
+	Migrating, MigrationConfirmed bool
+	// EncryptionUnset reports that it has a store, and that the user has not chosen whether to encrypt its backups.
+	EncryptionUnset bool
 	// UID tells it apart from others of its name.
 	UID      string
 	Deleting bool
@@ -162,6 +162,35 @@ func (c Cluster) data() string {
 		return ""
 	}
 	return cmp.Or(c.Restored, c.ClusterID)
+}
+
+// Backup is the EtcdBackup to restore, or the one that locates an archive.
+type Backup struct {
+	// Name is empty for the cluster's own archive. NoStore reports that the cluster has no store for that.
+	Name    string
+	NoStore bool
+	// ReadsArchive reports whether an archive is restored, and ArchiveMoved that it now uses another store.
+	ReadsArchive, ArchiveMoved bool
+	Missing, Deleting          bool
+	// OfOtherCluster reports that the backup names another cluster than the restore does.
+	OfOtherCluster bool
+	// Failed, Incomplete and Message are from its phase and its condition Complete.
+	Failed, Incomplete bool
+	Message            string
+	// VerificationFailed reports that it has other data than its cluster had, and VerificationMessage why.
+	VerificationFailed  bool
+	VerificationMessage string
+	// Verifying reports that its verification was deferred for the restore, which therefore waits for the result.
+	Verifying bool
+	// Encrypted reports whether it is encrypted for Recipients, and HasIdentity that a Secret for the key is named.
+	Encrypted, HasIdentity bool
+	Recipients             []string
+	// Version is the version of etcd from which it was taken.
+	Version string
+	// StoreProblem is why no agent can read its store, such as a missing Secret.
+	StoreProblem string
+	// MovedStoreAdvice is appended to messages about reading a backup in the cluster's earlier store.
+	MovedStoreAdvice string
 }
 
 // Safety is the backup that is made before.

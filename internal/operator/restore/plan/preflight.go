@@ -1,11 +1,9 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
 // NeedsPreflight reports whether a decision stops healthy members voluntarily. The caller then sets Preflight, and decides again.
@@ -29,15 +27,4 @@ func (o Observation) isVoluntary() bool {
 		return serves && o.runsRestored() && !o.hadNoData()
 	}
 	return serves && o.Recorded.Phase == v1alpha1.RestorePhaseStopping && o.Survivor == nil && !o.ByItself
-}
-
-// preflightBlocks reports a failed preflight check.
-func (o Observation) preflightBlocks(d *Decision) bool {
-	if o.Preflight == "" || !o.isVoluntary() {
-		return false
-	}
-	d.RequeueAfter = waitingInterval
-	message := fmt.Sprintf("Not stopping the members: %s. %s", o.Preflight, state.PreflightOverride)
-	o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoreBlocked, o.Recorded.judged(message))
-	return true
 }

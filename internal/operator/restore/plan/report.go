@@ -3,6 +3,8 @@ package plan
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -56,4 +58,9 @@ func NotOver(restore *v1alpha1.EtcdRestore) string {
 
 func confirmOrRollBack(namespace kubectl.Namespace, restore string) string {
 	return "run " + namespace.ConfirmRestore(restore) + ", or " + namespace.RollBackRestore(restore)
+}
+
+// join joins the parts of a message that are not empty.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), separator)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -12,112 +11,140 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// rollBack gives the cluster back its earlier data. Why becomes the verdict when that begins.
+// rollBack starts to return the cluster to its previous data. Why becomes the verdict.
 func (o Observation) rollBack(d *Decision, why string) {
-	if o.Recorded.Phase != v1alpha1.RestorePhaseRollingBack {
-		if o.Recorded.SafetyBackup != "" {
-			d.Report.Loss = "" // The writes after the safety backup return.
-		}
-		o.beginRollBack(d, why)
-		return
+	if o.Recorded.SafetyBackup != "" {
+		d.Report.Loss = "" // The writes after the safety backup return.
 	}
-	d.RequeueAfter = stepInterval
-	reason := v1alpha1.ReasonRollingBack
-	if o.Cluster.StoppedFor == o.Name && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit {
-		reason = v1alpha1.ReasonRestoreBlocked // No member runs, and the EtcdCluster tells of that only if somebody has to help.
-	}
-	say := func(message string) {
-		o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
-	}
-	if o.hadNoData() {
-		o.awaitFirstData(d, say)
-		return
-	}
-	switch {
-	case o.Cluster.Restored == o.Recorded.EarlierClusterID && o.Cluster.StoppedFor != o.Name && !o.holdsOther():
-		d.Report.CompletedAt = reporting.TimeTo(o.Now)
-		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged("rolled back to the previous data"+
-			o.writtenSince()+o.Recorded.expiredLeases()+o.notRaised()+o.revivedLeases()+o.lostNote()))
-		return
-	case !o.untouched() && o.loseMembers(d, o.lostWhileRollingBack()):
-		return
-	case o.runsRestored() && cmp.Or(o.silentMembers(), o.missedBack()) != "":
-		// It could not start again until a person has decided. So it serves on as it is.
-		d.RequeueAfter = waitingInterval
-		o.keepNotes(d)
-		say("the members keep running until all of them can be rolled back; " + cmp.Or(o.silentMembers(), o.missedBack()))
-		return
-	case o.Cluster.StoppedFor != "" && o.Cluster.StoppedFor != o.Name:
-		d.RequeueAfter = waitingInterval
-		say(state.HeldBy(o.Cluster.StoppedFor))
-		return
-	case o.removeAgents(d, Examine), o.removeAgents(d, Bind):
-		say("waiting for the agents that inspect the volumes to exit")
-		return
-	case o.untouched():
-		d.Actions = append(d.Actions, ResumeCluster{ClusterID: o.Recorded.EarlierClusterID})
-		say("the members keep their current data")
-		return
-	case o.awaitsDiscardedBackup(d), o.preflightBlocks(d):
-		o.keepNotes(d)
-		return
-	case o.Cluster.StoppedFor == "":
-		d.Actions = append(d.Actions, StopCluster{})
-		o.recordRollBackLeaseTime(&d.Report)
-		say("waiting for all members to stop")
-		return
-	case !o.Cluster.Stopped:
-		o.abandonPods(d)
-		say(o.awaitedStop())
-		return
-	}
-	o.rollBackVolumes(d, say)
+	o.beginRollBack(d, why)
 }
 
-// awaitsDiscardedBackup backs up the writes that a rollback is about to discard, and reports whether it must wait for that.
-// If the backup cannot be taken, only a rollback that skips safety backups, or that ends the serving of wrong data, proceeds.
-func (o Observation) awaitsDiscardedBackup(d *Decision) bool {
+// continueRollBack takes the next step of a rollback.
+func (o Observation) continueRollBack(d *Decision) {
+	d.RequeueAfter = stepInterval
+	c := o.Cluster
+	missed := cmp.Or(nodesAreReachable(o).Message(), o.missedBack())
+	switch {
+	case o.hadNoData():
+		o.awaitFirstData(d)
+	case c.Restored == o.Recorded.EarlierClusterID && c.StoppedFor != o.Name && !o.holdsOther():
+		d.Report.CompletedAt = reporting.TimeTo(o.Now)
+		message := "rolled back to the previous data" + o.writtenSince() + o.Recorded.expiredLeases() + o.notRaised() +
+			o.revivedLeases() + o.lostNote()
+		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged(message))
+	case !o.untouched() && o.canLose(o.lostWhileRollingBack()):
+		o.recordLost(d, o.lostWhileRollingBack())
+	case o.runsRestored() && missed != "":
+		// The cluster could not start again until the user has decided, so it keeps serving.
+		d.RequeueAfter = waitingInterval
+		o.keepNotes(d)
+		o.reportRollBack(d, "the members keep running until all of them can be rolled back; "+missed)
+	case !clusterIsFree(o).IsZero():
+		d.RequeueAfter = waitingInterval
+		o.reportRollBack(d, clusterIsFree(o).Message())
+	default:
+		d.add(o.removals(Examine)...)
+		d.add(o.removals(Bind)...)
+		o.stopForRollBack(d)
+	}
+}
+
+// stopForRollBack stops the members if their volumes have changed, and then rolls those back.
+func (o Observation) stopForRollBack(d *Decision) {
+	switch {
+	case o.agentsRemain(Examine), o.agentsRemain(Bind):
+		o.reportRollBack(d, "waiting for the agents that inspect the volumes to exit")
+	case o.untouched():
+		d.add(ResumeCluster{ClusterID: o.Recorded.EarlierClusterID})
+		o.reportRollBack(d, "the members keep their current data")
+	case o.awaitsDiscardedBackup():
+		o.backUpDiscarded(d)
+		o.keepNotes(d)
+	case !passesPreflight(o).IsZero():
+		o.block(d, v1alpha1.RestorePhaseRollingBack, passesPreflight(o))
+		o.keepNotes(d)
+	case o.Cluster.StoppedFor == "":
+		d.add(StopCluster{})
+		o.recordRollBackLeaseTime(&d.Report)
+		o.reportRollBack(d, "waiting for all members to stop")
+	case !o.Cluster.Stopped:
+		o.abandonPods(d)
+		o.reportRollBack(d, o.awaitedStop())
+	default:
+		o.rollBackVolumes(d)
+	}
+}
+
+func (o Observation) reportRollBack(d *Decision, message string) {
+	reason := v1alpha1.ReasonRollingBack
+	if o.Cluster.StoppedFor == o.Name && o.rollBackIsLate() {
+		reason = v1alpha1.ReasonRestoreBlocked // No member runs, and the EtcdCluster reports a problem only now.
+	}
+	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
+}
+
+func (o Observation) rollBackIsLate() bool {
+	return o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
+}
+
+// awaitsDiscardedBackup reports whether a rollback waits for the backup of the writes that it is about to discard. If
+// that cannot be taken, only a rollback that skips safety backups, or that ends the serving of wrong data, proceeds.
+func (o Observation) awaitsDiscardedBackup() bool {
 	s := o.Discarded
-	optional := !o.SafetyWanted || !o.Deleting && o.Completion != RollBackNow
-	stuck := s.Failed || s.Foreign || s.Waits || o.Refusal != "" || o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
-	if s.Name == "" || s.Complete && !s.Foreign || !o.runsRestored() || !o.Cluster.Serves || stuck && optional {
-		return false
+	taken := s.Complete && !s.Foreign
+	possible := s.Name != "" && o.runsRestored() && o.Cluster.Serves
+	required := o.SafetyWanted && (o.Deleting || o.Completion == RollBackNow)
+	return possible && !taken && (required || !o.discardedBackupIsStuck())
+}
+
+func (o Observation) discardedBackupIsStuck() bool {
+	s := o.Discarded
+	return s.Failed || s.Foreign || s.Waits || !lastStepSucceeded(o).IsZero() || o.rollBackIsLate()
+}
+
+func (o Observation) backUpDiscarded(d *Decision) {
+	s := o.Discarded
+	d.RequeueAfter = time.Second
+	if !s.Exists {
+		d.add(BackUpDiscarded{})
 	}
-	if d.RequeueAfter = time.Second; !s.Exists {
-		d.Actions = append(d.Actions, BackUpDiscarded{})
-	}
-	reason, message := v1alpha1.ReasonRollingBack, "backing up the current data as EtcdBackup "+s.Name
-	if stuck {
+	reason := v1alpha1.ReasonRollingBack
+	message := "backing up the current data as EtcdBackup " + s.Name
+	if o.discardedBackupIsStuck() {
 		reason = v1alpha1.ReasonRestoreBlocked
 		message += ": " + s.Message + ". Delete it to retry, or run: " + o.Namespace.RollBackWithoutBackup(o.Name)
 	}
 	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
-	return true
 }
 
 // rollBackVolumes puts the previous data back while no member runs, and then starts the members.
-func (o Observation) rollBackVolumes(d *Decision, say func(string)) {
-	if o.removeAgents(d, Fill) {
-		say(strings.TrimSuffix("waiting for the restore agents to exit; "+o.missedBack(), "; "))
-		return
-	}
-	if o.excludeUnfrozen(d) || o.markDataUnconfirmed(d, o.Recorded.EarlierClusterID) {
-		say("rolling back the volumes")
-		return
-	}
-	done, trouble := o.onEachVolume(d, RollBack)
-	if !done {
+func (o Observation) rollBackVolumes(d *Decision) {
+	const message = "rolling back the volumes"
+	d.add(o.removals(Fill)...)
+	marks := o.unsettledMarks(o.Recorded.EarlierClusterID)
+	work := o.onEachVolume(RollBack)
+	switch {
+	case o.agentsRemain(Fill):
+		o.reportRollBack(d, join("; ", "waiting for the restore agents to exit", o.missedBack()))
+	case len(o.unfrozenMembers()) > 0:
+		o.excludeUnfrozen(d)
+		o.reportRollBack(d, message)
+	case len(marks) > 0:
+		d.add(marks...)
+		o.reportRollBack(d, message)
+	case !work.done:
+		d.add(work.actions...)
 		d.RequeueAfter = waitingInterval
-		say(strings.TrimSuffix("rolling back the volumes; "+trouble, "; "))
-		return
-	}
-	for key, agent := range o.Agents {
-		if key.Kind == RollBack && agent.Filled != nil {
-			d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
+		o.reportRollBack(d, join("; ", message, work.trouble))
+	default:
+		for key, agent := range o.Agents {
+			if key.Kind == RollBack && agent.Filled != nil {
+				d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
+			}
 		}
+		d.resume(o.resumeActions(o.Recorded.EarlierClusterID))
+		o.reportRollBack(d, "starting the members with the previous data")
 	}
-	o.confirmData(d, o.Recorded.EarlierClusterID)
-	say("starting the members with the previous data")
 }
 
 // holdsOther is whether the claims of a member say that it has other data than the cluster had, or that nobody knows whose. The notes on the EtcdCluster do not tell:
@@ -155,25 +182,27 @@ func (o Observation) beginRollBack(d *Decision, why string) {
 }
 
 // awaitFirstData rolls back a cluster that had no data before: it waits for its first data again.
-func (o Observation) awaitFirstData(d *Decision, say func(string)) {
-	o.removeAgents(d, Fill)
+func (o Observation) awaitFirstData(d *Decision) {
+	d.add(o.removals(Fill)...)
 	switch c := o.Cluster; {
 	case c.AwaitsFirstData || c.Restored == state.Unsettled && c.StoppedFor != o.Name:
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, o.Recorded.judged("the cluster is waiting for its initial data"))
 	case c.StoppedFor == "":
 		d.Actions = append(d.Actions, StopCluster{})
-		say("waiting for all members to stop")
+		o.reportRollBack(d, "waiting for all members to stop")
 	case c.StoppedFor != o.Name:
 		d.RequeueAfter = waitingInterval
-		say(state.HeldBy(c.StoppedFor))
-	case o.loseMembers(d, o.lostWhileStopping()):
+		o.reportRollBack(d, state.HeldBy(c.StoppedFor))
+	case o.canLose(o.lostWhileStopping()):
+		o.recordLost(d, o.lostWhileStopping())
 	case !c.Stopped:
 		o.abandonPods(d)
-		say("waiting for all members to stop")
-	case o.markDataUnconfirmed(d, ""):
-		say("releasing the volumes")
+		o.reportRollBack(d, "waiting for all members to stop")
+	case len(o.unsettledMarks("")) > 0:
+		d.add(o.unsettledMarks("")...)
+		o.reportRollBack(d, "releasing the volumes")
 	default:
 		d.Actions = append(d.Actions, ResumeCluster{ClusterID: state.Unsettled})
-		say("resetting the cluster to wait for its initial data")
+		o.reportRollBack(d, "resetting the cluster to wait for its initial data")
 	}
 }

@@ -1,9 +1,7 @@
 package plan
 
 import (
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -48,19 +46,6 @@ func (w *world) awaitsDecision() {
 	}
 }
 
-func TestDeletion_LetsAnAutomaticRestoreCompleteOnceItsDataServes(t *testing.T) {
-	for _, phase := range []v1alpha1.RestorePhase{v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing} {
-		w := newWorld(t, nil)
-		for w.Recorded.Phase != phase || w.Cluster.StoppedFor != "" {
-			w.step()
-		}
-		w.Deleting = true
-		if w.ends(v1alpha1.RestorePhaseCompleted, after); !w.gone {
-			t.Errorf("in %s, the EtcdRestore stays", phase)
-		}
-	}
-}
-
 // Whoever applies a file that was saved after an earlier restore puts the notes of that one back. The cluster is given back what it had all the same.
 func TestRollBackWithTheNotesOfAnEarlierRestore(t *testing.T) {
 	for n := range 14 {
@@ -85,57 +70,5 @@ func TestRollBackWithTheNotesOfAnEarlierRestore(t *testing.T) {
 	w.Cluster.Restored, w.Cluster.PinnedFor, w.Deleting = "cccc", "", true
 	if d := Decide(w.Observation); d.Report.Phase == v1alpha1.RestorePhaseRollingBack {
 		t.Errorf("a survivor whose EtcdRestore is deleted: %+v", d)
-	}
-}
-
-// An operator may end, or be refused, right before it tells the members to stop. If the restore is rolled back then, they run on.
-func TestARollBackBeforeMembersStop(t *testing.T) {
-	w := newWorld(t, nil)
-	for w.Recorded.StoppedAt.IsZero() {
-		w.step()
-	}
-	w.Cluster.StoppedFor, w.Cluster.PinnedFor, w.Completion = "", "", RollBackNow
-	for !w.Recorded.Phase.Finished() {
-		if w.step(); w.Cluster.StoppedFor != "" {
-			t.Fatalf("the members are stopped in %s: %s", w.Recorded.Phase, w.Recorded.Condition().Message)
-		}
-	}
-	w.ends(v1alpha1.RestorePhaseRolledBack, before, "rolled back to the previous data")
-}
-
-// One that is to be rolled back waits for who holds the cluster.
-func TestRollBackWaitsForAnotherRestore(t *testing.T) {
-	w := newWorld(t, func(o *Observation) { o.Completion = Manual })
-	w.ends(v1alpha1.RestorePhaseRestored, after)
-	w.Cluster.StoppedFor, w.Completion = "other", RollBackNow
-	for range 5 {
-		w.step()
-	}
-	if started := w.Agents[AgentKey{RollBack, 0}].Exists; w.Recorded.Phase != v1alpha1.RestorePhaseRollingBack || started || !strings.Contains(w.Recorded.Condition().Message, "EtcdRestore other is in progress") {
-		t.Errorf("%+v, agents %v", w.Recorded, w.Agents)
-	}
-	w.Cluster.StoppedFor = ""
-	w.ends(v1alpha1.RestorePhaseRolledBack, before)
-}
-
-func TestDeletion_CancelsARestoreUntilAMemberHasRun(t *testing.T) {
-	for _, c := range []struct {
-		neverRan    bool
-		startingFor time.Duration
-		want        v1alpha1.RestorePhase
-	}{
-		{true, time.Minute, v1alpha1.RestorePhaseRollingBack},
-		{true, time.Second, v1alpha1.RestorePhaseStarting}, // A member is about to start.
-		{false, time.Minute, v1alpha1.RestorePhaseStarting},
-	} {
-		w := newWorld(t, func(o *Observation) { o.Bump = 1_000_000_000 })
-		for w.Cluster.Restored != after {
-			w.step()
-		}
-		w.Now = w.Recorded.ProgressedAt.Add(c.startingFor)
-		w.Deleting, w.Cluster.NeverRan, w.Cluster.Available = true, c.neverRan, false
-		if r := Decide(w.Observation).Report; r.Phase != c.want || r.Phase == v1alpha1.RestorePhaseRollingBack && r.LeasesExpiredAt != nil {
-			t.Errorf("%+v: got %+v", c, r)
-		}
 	}
 }

@@ -53,8 +53,6 @@ func startWorld(t *testing.T, d *datadriven.TestData) *world {
 		w = newWorld(t, nil)
 	}
 	w.Namespace = "default"
-	w.TrialTook = 0
-	w.expiring = 0
 	w.Cluster.QuorumLost = w.noQuorum
 	w.HasFinalizer = !d.HasArg("new")
 	return w

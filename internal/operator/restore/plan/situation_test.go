@@ -19,10 +19,10 @@ import (
 // of a map is replaced as a whole.
 type situation struct {
 	// These are parts of the [Observation].
-	Restore   *readerRestore
+	Restore   *Observation
 	Request   *Request
-	Cluster   *readerCluster
-	Backup    *readerBackup
+	Cluster   *Cluster
+	Backup    *Backup
 	Safety    *Safety
 	Discarded *Safety
 	Status    *Report
@@ -60,10 +60,10 @@ type situation struct {
 func (w *world) apply(text string) {
 	w.Helper()
 	s := situation{
-		Restore:       &w.reader.restore,
+		Restore:       &w.Observation,
 		Request:       &w.Request,
-		Cluster:       &w.reader.cluster,
-		Backup:        &w.reader.backup,
+		Cluster:       &w.Cluster,
+		Backup:        &w.Backup,
 		Safety:        &w.Safety,
 		Discarded:     &w.Discarded,
 		Status:        &w.Recorded,
@@ -82,8 +82,6 @@ func (w *world) apply(text string) {
 	s.Data.ExpiredLeases = &w.expiring
 	s.Data.RequiresAuth = &w.refusesProtected
 	s.Data.DisablesAuth = &w.protected
-	s.Restore.Observation = &w.Observation
-	s.Cluster.Cluster = &w.Cluster
 	w.decode(text, &s)
 	for name, agent := range s.Agents {
 		w.setAgent(w.agentKey(name), agent)
@@ -98,7 +96,6 @@ func (w *world) apply(text string) {
 		}
 	}
 	maps.DeleteFunc(w.Places, func(_ string, place Place) bool { return place == Place{} })
-	w.read()
 }
 
 // decode avoids yaml.UnmarshalStrict, which sets unrelated pointers in embedded structs.

@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -24,7 +23,8 @@ func (o Observation) stop(d *Decision) {
 		}
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 		d.RequeueAfter = immediately
-	case o.loseMembers(d, o.lostWhileStopping()):
+	case o.canLose(o.lostWhileStopping()):
+		o.recordLost(d, o.lostWhileStopping())
 	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(reporting.TimeOf(o.Recorded.StoppedAt)) >= idleLimit:
 		o.rollBack(d, fmt.Sprintf("the members did not stop within %s: %s", idleLimit, o.whoRuns()))
 	default:
@@ -36,24 +36,11 @@ func (o Observation) stop(d *Decision) {
 // stopCluster tells the members to stop, unless the cluster has changed in a way that makes this useless.
 func (o Observation) stopCluster(d *Decision) {
 	c := o.Cluster
-	switch {
-	case c.data() != o.Recorded.EarlierClusterID:
-		// It could not be rolled back to what was recorded, and the safety backup is one of other data.
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: another EtcdRestore restored the cluster after this one started. Create it again")
-		return
-	case o.majorityIsBack() != "":
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+o.majorityIsBack())
-		return
-	case cmp.Or(o.majorityMayServe(), o.silentMembers(), o.doomedData()) != "":
-		// A node may have ceased to answer since the restore began. Its member would not stop, and all others would wait for that.
-		d.RequeueAfter = waitingInterval
-		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonWaiting, cmp.Or(o.majorityMayServe(), o.silentMembers(), o.doomedData()))
-		return
-	case c.Paused:
-		// The members would not stop, and refuse writes.
-		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonWaiting, isPaused)
-		return
-	case o.preflightBlocks(d):
+	if blocker := firstBlocker(o, stopChecks); !blocker.IsZero() {
+		o.block(d, v1alpha1.RestorePhaseStopping, blocker)
+		if blocker.Reason == clusterPaused {
+			d.RequeueAfter = stepInterval
+		}
 		return
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: o.Survivor == nil && !o.ByItself}) // Those two start only without a quorum.
@@ -94,13 +81,10 @@ func (o Observation) stopAgain(d *Decision) {
 }
 
 func (o Observation) awaitedStop() string {
-	return strings.TrimSuffix("Waiting for all members to stop: "+o.whoRuns(), ": ")
+	return join(": ", "Waiting for all members to stop", o.whoRuns())
 }
 
 // whoRuns is why members have not stopped yet.
 func (o Observation) whoRuns() string {
-	if o.Cluster.Paused {
-		return isPaused
-	}
-	return cmp.Or(o.silentMembers(), o.Cluster.Running)
+	return cmp.Or(isNotPaused(o).Message(), nodesAreReachable(o).Message(), o.Cluster.Running)
 }

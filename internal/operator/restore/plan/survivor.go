@@ -100,7 +100,8 @@ func (o Observation) examine(d *Decision) {
 			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod.
 			lacks = append(lacks, fmt.Sprintf("restarting the agent for %s", member))
 		default:
-			if lacks = append(lacks, strings.TrimSuffix(fmt.Sprintf("inspecting the volume of %s; %s", member, agent.Message), "; ")); !agent.Running {
+			lacks = append(lacks, join("; ", "inspecting the volume of "+member, agent.Message))
+			if !agent.Running {
 				limit = idleLimit
 			}
 		}
@@ -110,7 +111,8 @@ func (o Observation) examine(d *Decision) {
 		d.Actions = nil
 		o.choose(d, found)
 	case o.lastsFor(o.idleSince(Examine)) >= limit:
-		o.rollBack(d, fmt.Sprintf("the members' data could not be inspected within %s: %s; to continue without them, list them in spec.leaveBehind of another EtcdRestore", limit, o.withRefusal(strings.Join(lacks, "; "))))
+		o.rollBack(d, fmt.Sprintf("the members' data could not be inspected within %s: %s; to continue without them, "+
+			"list them in spec.leaveBehind of another EtcdRestore", limit, o.withAPIError(strings.Join(lacks, "; "))))
 	default:
 		reason, message := o.restoring(Examine), "Finding the member with the most recent WAL: "+strings.Join(lacks, "; ")
 		if reason == v1alpha1.ReasonRestoreBlocked {

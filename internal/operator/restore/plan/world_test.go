@@ -17,9 +17,8 @@ import (
 // never happen is checked after each step.
 type world struct {
 	*testing.T
-	// protected is set if the backup requires authentication. warnings are the reasons of the Warning events.
+	// protected is set if the backup requires authentication.
 	protected bool
-	warnings  []string
 	// refusesProtected makes agents refuse the backup while the cluster has no auth mode.
 	refusesProtected bool
 	Observation
@@ -27,10 +26,10 @@ type world struct {
 	volumes, aside map[string]string
 	running        bool
 	// fails has the agents that fail, with what they say; differs is whether comparisons fail since the data is another.
-	fails            map[Kind]string
-	differs          bool
-	phases, messages []string
-	gone             bool
+	fails   map[Kind]string
+	differs bool
+	phases  []string
+	gone    bool
 	// backedUp is the time of the data that Fill agents report.
 	backedUp time.Time
 	// target is what the check says.
@@ -41,15 +40,12 @@ type world struct {
 	frozen              bool
 	// lagging has the revision that the Fill agent reports for members that have missed the last freeze.
 	lagging map[string]int64
-	// noQuorum is whether no member serves before the cluster is given other data. Pods are those of members that do not stop by themselves, logs the last
-	// entries of members, and damage what is wrong with their data. Left is what is on the volumes of members that are left behind.
+	// noQuorum reports that no member serves before the restore.
 	noQuorum bool
-	pods     []string
-	logs     map[string]uint64
-	damage   func(*task.Survivor)
-	// abandoned is when the last pod was deleted by force, and resumed when the members were let start.
-	abandoned, resumed time.Time
-	left               map[string]string
+	// pods are the members whose pods do not stop.
+	pods []string
+	// left has the data on the volumes of excluded members.
+	left map[string]string
 	// dead are the nodes that do not answer any more, by the agent that is there.
 	dead map[AgentKey]string
 	// unschedulable are the members for which no node fits.
@@ -66,7 +62,6 @@ type world struct {
 	preflighted []string
 	// observer, if set, gets each decision.
 	observer func(Decision, time.Time)
-	reader   readerFacts
 }
 
 const (
@@ -76,14 +71,21 @@ const (
 
 func newWorld(t *testing.T, change func(*Observation)) *world {
 	t.Helper()
-	w := &world{T: t, running: true, logs: map[string]uint64{}, left: map[string]string{}, volumes: map[string]string{}, aside: map[string]string{}, fails: map[Kind]string{}, Observation: Observation{
-		Now: time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC), Name: "undo", Generation: 1, Completion: Automatic, CheckWanted: true, SafetyWanted: true,
-		Cluster:   Cluster{Exists: true, ClusterID: before, Members: []string{"demo-0", "demo-1", "demo-2"}, Serves: true, Available: true},
-		TrialTook: 14 * time.Second,
-		Claims:    map[string]Claim{}, Agents: map[AgentKey]reporting.Job{}, Safety: Safety{Name: "undo-safety"},
+	w := &world{T: t, running: true, Observation: Observation{
+		Now:  time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC),
+		Name: "undo", Generation: 1, Completion: Automatic, SafetyWanted: true,
+		Backup: Backup{Name: "good", Version: "3.6.5"},
+		Cluster: Cluster{
+			Exists: true, Name: "demo", Version: "3.6.5", ClusterID: before, Serves: true, Available: true,
+			Members: []string{"demo-0", "demo-1", "demo-2"},
+		},
+		Claims: map[string]Claim{}, Agents: map[AgentKey]reporting.Job{}, Safety: Safety{Name: "undo-safety"},
 	}}
 	w.dead = map[AgentKey]string{}
-	w.expiring = 2
+	w.left = map[string]string{}
+	w.volumes = map[string]string{}
+	w.aside = map[string]string{}
+	w.fails = map[Kind]string{}
 	if change != nil {
 		change(&w.Observation)
 	}
@@ -95,7 +97,7 @@ func newWorld(t *testing.T, change func(*Observation)) *world {
 		w.volumes[member], w.Claims[member] = before, Claim{ClusterID: before}
 	}
 	if w.Cluster.AwaitsFirstData {
-		w.running, w.CheckWanted = false, false
+		w.running = false
 	}
 	return w
 }
@@ -108,17 +110,11 @@ func (w *world) step() Decision {
 	if w.observer != nil {
 		w.observer(d, w.Now)
 	}
-	for _, event := range d.Events {
-		if event.Warning {
-			w.warnings = append(w.warnings, event.Reason)
-		}
-	}
 	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
 	if d.Report.Phase != w.Recorded.Phase {
 		w.phases = append(w.phases, string(d.Report.Phase))
 	}
 	w.Recorded = d.Report
-	w.messages = append(w.messages, string(d.Report.Phase)+": "+d.Report.Condition().Message)
 	w.act(d)
 	w.work()
 	return d
@@ -226,7 +222,6 @@ func (w *world) do(action Action) {
 		}
 		w.Cluster.PinnedFor = ""
 	case ResumeCluster:
-		w.resumed = w.Now
 		w.Cluster.StoppedFor, w.Cluster.Restored, w.Cluster.PinnedFor = "", a.ClusterID, ""
 		if a.KeepPinned {
 			w.Cluster.PinnedFor = w.Name
@@ -245,7 +240,6 @@ func (w *world) do(action Action) {
 		if w.running || !w.Places[a.Member].Overdue {
 			w.Errorf("the pod of %s is deleted by force", a.Member)
 		}
-		w.abandoned = w.Now
 		w.pods = slices.DeleteFunc(w.pods, func(member string) bool { return member == a.Member })
 	case LeaveClaims:
 		claim := w.Claims[a.Member]
@@ -320,12 +314,10 @@ func (w *world) work() {
 				agent.Checked.Time = w.backedUp.Add(time.Duration(key.Index) * time.Minute) // The archive has advanced.
 			}
 		case Examine:
-			agent.Survivor = &task.Survivor{ClusterID: before, LastTerm: 3, LastIndex: max(w.logs[member], 90), Revision: 40, Beyond: 1, Voters: 3}
+			agent.Survivor = &task.Survivor{ClusterID: before, LastTerm: 3, LastIndex: 90, Revision: 40, Voters: 3}
+			agent.Survivor.Beyond = 1
 			if found, given := w.examined[member]; given {
 				agent.Survivor = &found
-			}
-			if w.damage != nil {
-				w.damage(agent.Survivor)
 			}
 		case Fill:
 			if w.volumes[member] != after {
@@ -364,11 +356,6 @@ func (w *world) work() {
 		}
 		w.Agents[key] = agent
 	}
-}
-
-// said is whether it was said in a phase, at the beginning of a message.
-func (w *world) said(phase v1alpha1.RestorePhase, words string) bool {
-	return slices.ContainsFunc(w.messages, func(message string) bool { return strings.HasPrefix(message, string(phase)+": "+words) })
 }
 
 // settle steps until nothing changes any more.
@@ -424,20 +411,32 @@ func (w *world) checkReleased() {
 	}
 }
 
-// onlyAction is what is done next.
-func (w *world) onlyAction() Action {
-	w.Helper()
-	d := Decide(w.Observation)
-	if len(d.Actions) != 1 {
-		w.Fatalf("%+v", d)
-	}
-	return d.Actions[0]
-}
-
 // newCluster is a world in which a cluster begins with a backup.
 func newCluster(t *testing.T) *world {
 	t.Helper()
 	return newWorld(t, func(o *Observation) {
 		o.Cluster.AwaitsFirstData, o.Cluster.ClusterID, o.Cluster.Serves, o.SafetyWanted = true, "", false, false
 	})
+}
+
+// bind schedules a Bind agent, which binds the PVCs of its member.
+func (w *world) bind(key AgentKey) {
+	member := w.Recorded.Members[key.Index]
+	if slices.Contains(w.unschedulable, member) {
+		w.Agents[key] = reporting.Job{Exists: true, Message: "cannot be scheduled"}
+		return
+	}
+	claim := w.Claims[member]
+	claim.Unbound = false
+	w.Agents[key], w.Claims[member] = reporting.Job{Exists: true, Running: true}, claim
+}
+
+// decideNow decides once, and has that done. Nothing else happens.
+func (w *world) decideNow() {
+	w.Helper()
+	d := Decide(w.Observation)
+	w.Recorded = d.Report
+	for _, action := range d.Actions {
+		w.do(action)
+	}
 }

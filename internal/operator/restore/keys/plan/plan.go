@@ -63,7 +63,8 @@ const (
 
 // Decide plans the next step of a restore of keys. A phase is recorded before its Job starts, and a Job is deleted only after its result is.
 func Decide(o Observation) Decision {
-	if d, held := o.Request.Hold(o.Now); held {
+	if blocker := o.Request.Approval(); !blocker.IsZero() {
+		d := restoreplan.AwaitApproval(blocker, o.Recorded, o.Generation, o.Now)
 		return Decision{Report: d.Report, Events: d.Events}
 	}
 	d := Decision{Report: o.Recorded}

@@ -3,7 +3,6 @@ package plan
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,14 +17,16 @@ func (o Observation) check(d *Decision) {
 	d.RequeueAfter = waitingInterval
 	now := o.Recorded
 	if o.divide(&now); !o.Cluster.AwaitsFirstData && len(o.Cluster.Members) > 0 && !slices.Equal(now.Members, o.Recorded.Members) {
-		if !o.removeAgents(d, Check) {
+		d.add(o.removals(Check)...)
+		if !o.agentsRemain(Check) {
 			o.divide(&d.Report)
 		}
 		o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, "The members have changed: checking the data to restore again")
 		d.RequeueAfter = stepInterval
 		return
 	}
-	if o.awaitsAuthMode(d, Check) {
+	if len(o.refusedProtectedData(Check)) > 0 {
+		o.awaitAuthMode(d, Check)
 		return
 	}
 	var lacks []string
@@ -42,7 +43,11 @@ func (o Observation) check(d *Decision) {
 			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
 		case agent.Ended && agent.Failed:
 			d.Actions = nil
-			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, strings.TrimSuffix("No data was changed: "+agent.Message+" ("+member+")", " ()")+o.MovedStoreAdvice)
+			message := "No data was changed: " + agent.Message
+			if member != "" {
+				message += " (" + member + ")"
+			}
+			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, message+o.Backup.MovedStoreAdvice)
 			return
 		case !agent.Exists:
 			d.Actions = append(d.Actions, StartAgent{key, member})
@@ -65,9 +70,8 @@ func (o Observation) check(d *Decision) {
 		o.beginChanges(d)
 		return
 	}
-	lacks = slices.DeleteFunc(lacks, func(trouble string) bool { return trouble == "" })
 	slices.Sort(lacks)
-	message := strings.TrimSuffix("Checking the data to restore"+o.estimate()+": "+strings.Join(slices.Compact(lacks), "; "), ": ")
+	message := join(": ", "Checking the data to restore"+o.estimate(), join("; ", slices.Compact(lacks)...))
 	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.adviceIfUnread())
 }
 
@@ -87,7 +91,7 @@ func (o Observation) adviceIfUnread() string {
 	if p := o.Recorded.Progress; p != nil && !p.Read.IsZero() || o.Now.Sub(reporting.TimeOf(o.Recorded.StartedAt)) < patience {
 		return ""
 	}
-	return o.MovedStoreAdvice
+	return o.Backup.MovedStoreAdvice
 }
 
 // checkedFor are the members for whom there is an agent that checks: one for nobody in particular if there are no volumes yet.
