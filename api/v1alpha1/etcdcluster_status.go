@@ -128,9 +128,10 @@ type EtcdClusterStatus struct {
 	// +optional
 	EncryptsBackups bool `json:"encryptsBackups,omitempty"`
 
-	// FirstAvailableAt is when the cluster first served clients.
+	// Lineage is Continued if the cluster got the data of an earlier one with its name, and otherwise New. It is set
+	// when the cluster first serves clients. In a continued cluster, an EtcdRestore waits for an approval.
 	// +optional
-	FirstAvailableAt *metav1.Time `json:"firstAvailableAt,omitempty"`
+	Lineage Lineage `json:"lineage,omitempty"`
 
 	// Restores are the names of the last EtcdRestores that have started or waited for an approval. Another one with such a name waits.
 	// +listType=atomic

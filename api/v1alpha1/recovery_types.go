@@ -101,3 +101,16 @@ type StoredData struct {
 	// +optional
 	TokenType AuthTokenType `json:"tokenType,omitempty"`
 }
+
+// Lineage is whether a cluster continues an earlier one with its name.
+//
+// +kubebuilder:validation:Enum=New;Continued
+type Lineage string
+
+// Values of status.lineage.
+const (
+	// LineageNew is a cluster that started empty, or with the data of another cluster.
+	LineageNew Lineage = "New"
+	// LineageContinued is a cluster that got that data from its store, from retained PVCs or from spec.bootstrap.
+	LineageContinued Lineage = "Continued"
+)

@@ -1497,10 +1497,6 @@ func (in *EtcdClusterStatus) DeepCopyInto(out *EtcdClusterStatus) {
 		*out = new(RecoveryStatus)
 		(*in).DeepCopyInto(*out)
 	}
-	if in.FirstAvailableAt != nil {
-		in, out := &in.FirstAvailableAt, &out.FirstAvailableAt
-		*out = (*in).DeepCopy()
-	}
 	if in.Restores != nil {
 		in, out := &in.Restores, &out.Restores
 		*out = make([]string, len(*in))

@@ -5564,10 +5564,6 @@ spec:
                 maxItems: 16
                 type: array
                 x-kubernetes-list-type: atomic
-              firstAvailableAt:
-                description: FirstAvailableAt is when the cluster first served clients.
-                format: date-time
-                type: string
               incidents:
                 description: Incidents are the last 20 failures, newest first.
                 items:
@@ -5626,6 +5622,14 @@ spec:
               leader:
                 description: Leader is the name of the current leader.
                 maxLength: 63
+                type: string
+              lineage:
+                description: |-
+                  Lineage is Continued if the cluster got the data of an earlier one with its name, and otherwise New. It is set
+                  when the cluster first serves clients. In a continued cluster, an EtcdRestore waits for an approval.
+                enum:
+                - New
+                - Continued
                 type: string
               maintenance:
                 description: Maintenance is the state of compaction and the growth

@@ -55,14 +55,13 @@ func (c Cluster) RestoredInPlace() bool {
 
 // AwaitsStore reports whether the cluster must not start, unless it has volumes, before its store has been checked.
 func (c Cluster) AwaitsStore() bool {
-	latest := c.Spec.Backup != nil && c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest
-	wanted := (latest || c.LeavesDataToUser()) && c.Spec.Migration == nil
+	wanted := (c.PrefersStore() || c.LeavesDataToUser()) && c.Spec.Migration == nil
 	return wanted && c.Status.ClusterID == "" && c.RestoredClusterID() == "" && c.Recovery().InitialData == ""
 }
 
-// RequiresBootstrap reports whether the spec requests the data of spec.bootstrap, and not the latest that there is.
-func (c Cluster) RequiresBootstrap() bool {
-	return c.Spec.Bootstrap != nil && (c.Spec.Backup == nil || c.Spec.Backup.InitialData != v1alpha1.InitialDataLatest)
+// PrefersStore reports whether the cluster starts with the latest data in its store, if there is any.
+func (c Cluster) PrefersStore() bool {
+	return c.Spec.Backup != nil && c.Spec.Backup.InitialData == v1alpha1.InitialDataLatest
 }
 
 // LeavesDataToUser reports whether only the user can decide about earlier data in the store, because

@@ -102,7 +102,7 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 		}
 	}
 	var err error
-	if observed.Request, err = r.Request(ctx, restore, built.Cluster, built.Backup.EtcdBackup); err != nil {
+	if observed.Request, err = r.Request(ctx, restore, built.Cluster); err != nil {
 		return Observed{}, err
 	}
 	observed.OwnData, observed.KeepsLeases = built.hasOwnData(), built.keepsLeases(observed.Cluster.AwaitsFirstData)

@@ -1,21 +1,18 @@
 package restore
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 const (
@@ -24,35 +21,24 @@ const (
 	maxRecorded = 200
 )
 
-// Request reads what decides whether a restore needs an approval. The cluster and the backup are those that its plan sees.
-func (r *Reader) Request(ctx context.Context, restore *v1alpha1.EtcdRestore, c resources.Cluster, backup *v1alpha1.EtcdBackup) (q restoreplan.Request, err error) {
+// Request reads what decides whether a restore needs an approval. The cluster is the one that its plan sees.
+func (r *Reader) Request(
+	ctx context.Context, restore *v1alpha1.EtcdRestore, c resources.Cluster,
+) (q restoreplan.Request, err error) {
 	if phase := restore.Status.Phase; restoreplan.Begun(phase) || phase.Finished() {
 		return q, nil
 	}
-	if q = (restoreplan.Request{Restore: restore, Cluster: c.EtcdCluster, Backup: backup}); q.Cluster == nil {
+	q = restoreplan.Request{Restore: restore, Cluster: c.EtcdCluster}
+	if q.Cluster == nil {
 		return q, nil
 	}
 	safety := client.ObjectKey{Namespace: restore.Namespace, Name: Target{EtcdRestore: restore}.SafetyBackup()}
 	if q.HasSafetyBackup, err = kube.Read(ctx, r.Live, safety, &v1alpha1.EtcdBackup{}); err != nil {
 		return q, err
 	}
-	q.Continues, err = r.continues(ctx, c)
+	lineage, err := r.Lineage(ctx, c)
+	q.Continues = lineage == v1alpha1.LineageContinued
 	return q, err
-}
-
-// continues reports whether a cluster has or awaits the data of an earlier one with its name: from its store, on its PVCs,
-// or from spec.bootstrap.
-func (r *Reader) continues(ctx context.Context, c resources.Cluster) (bool, error) {
-	life := c.Lifecycle()
-	pvcs, err := inventory.Claims(ctx, r.Cache, c)
-	recovers := life.Recovery().InitialData == v1alpha1.InitialDataLatest || life.AwaitsStore() && len(life.Recovery().Earlier) > 0
-	if found := recovers || life.HasEarlierClaims(pvcs); found || err != nil || life.Bootstrap() == nil {
-		return found, err
-	}
-	backup := &v1alpha1.EtcdBackup{}
-	exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: life.BootstrapBackup()}, backup)
-	of, _ := task.AtPath(cmp.Or(backup.Status.Path, backup.Spec.Path))
-	return exists && !isImport(backup) && of.Name == c.Name, err
 }
 
 // isImport reports whether a backup has the data of an external etcd or of a file.

@@ -20,7 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
 )
 
-// applied is a new EtcdRestore of a backup that is older than its cluster, which waited for hours before it served.
+// applied is a new EtcdRestore of a backup that is older than its cluster.
 type applied struct {
 	cluster *v1alpha1.EtcdCluster
 	backup  *v1alpha1.EtcdBackup
@@ -31,7 +31,6 @@ type applied struct {
 func newApplied(changes ...func(*applied)) *applied {
 	a := &applied{cluster: controllertest.Demo(), backup: readertest.AGoodBackup(), restore: readertest.ARestore()}
 	a.cluster.CreationTimestamp, a.cluster.Status.ClusterID = metav1.NewTime(readertest.Now.Add(-5*time.Hour)), "c1"
-	a.cluster.Status.FirstAvailableAt = new(metav1.NewTime(readertest.Now.Add(-2 * time.Hour)))
 	a.backup.Status.CompletedAt = new(metav1.NewTime(readertest.Now.Add(-6 * time.Hour)))
 	a.restore.CreationTimestamp, a.restore.Status = metav1.NewTime(readertest.Now), v1alpha1.EtcdRestoreStatus{}
 	for _, change := range changes {
@@ -77,21 +76,16 @@ func ofKeys(a *applied) {
 func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 	type changes = []func(*applied)
 	approved := func(uid string) func(*applied) { return func(a *applied) { a.restore.Spec.ApprovedUID = uid } }
-	at := func(ago time.Duration) func(*applied) {
-		return func(a *applied) { a.restore.Spec.PointInTime = v1alpha1.NewMoment(readertest.Now.Add(-ago)) }
-	}
 	newBackup := func(a *applied) {
 		a.backup.Status.CompletedAt.Time = readertest.Now.Add(-time.Minute)
 		a.backup.CreationTimestamp = *a.backup.Status.CompletedAt
 	}
 	latest := func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Latest = "", true }
-	revision := func(n int64) func(*applied) {
-		return func(a *applied) { a.restore.Spec.BackupRef.Name, a.restore.Spec.Revision = "", n }
+	recorded := func(lineage v1alpha1.Lineage) func(*applied) {
+		return func(a *applied) { a.cluster.Status.Lineage = lineage }
 	}
-	after := func(d time.Duration) func(*applied) {
-		return func(a *applied) { a.restore.CreationTimestamp.Time = a.cluster.Status.FirstAvailableAt.Add(d) }
-	}
-	neverServed := func(a *applied) { a.cluster.Status.ClusterID, a.cluster.Status.FirstAvailableAt = "", nil }
+	continued := recorded(v1alpha1.LineageContinued)
+	neverServed := func(a *applied) { a.cluster.Status.ClusterID = "" }
 	incomplete := func(a *applied) { a.backup.Status = v1alpha1.EtcdBackupStatus{} }
 	ofOriginal := func(a *applied) { a.backup.Status.Path = "default/original/uid-0/nightly-b1" }
 	survivor := func(a *applied) {
@@ -148,17 +142,14 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 		"canceled":                         {changes{hasRun, changedTo(v1alpha1.CompleteByRollBack)}, false},
 		"recovered, an old backup":         {changes{recovered}, true},
 		"recovered, old keys":              {changes{recovered, ofKeys, available}, true},
-		"recovered, a new backup":          {changes{recovered, newBackup}, false},
-		"the same, in the first hour":      {changes{recovered, newBackup, after(59 * time.Minute)}, true},
-		"recovered, a missing backup":      {changes{recovered, func(a *applied) { a.backup.Name = "other" }}, false},
-		"recovered, an incomplete backup":  {changes{recovered, incomplete}, false},
-		"recovered, an old time":           {changes{recovered, newBackup, at(6 * time.Hour)}, true},
-		"recovered, a new time":            {changes{recovered, at(time.Minute)}, false},
-		"recovered, its own archive":       {changes{recovered, latest}, false},
-		"recovered, in a later wave":       {changes{recovered, latest, after(time.Minute)}, true},
-		"recovered, an old revision":       {changes{recovered, revision(7)}, true},
-		"recovered, a new revision":        {changes{recovered, revision(8)}, false},
-		"recovered, a survivor":            {changes{recovered, survivor, after(time.Minute)}, false},
+		"recovered, a new backup":          {changes{recovered, newBackup}, true},
+		"recovered, a missing backup":      {changes{recovered, func(a *applied) { a.backup.Name = "other" }}, true},
+		"recovered, an incomplete backup":  {changes{recovered, incomplete}, true},
+		"recovered, its own archive":       {changes{recovered, latest}, true},
+		"recovered, approved":              {changes{recovered, approved("r1")}, false},
+		"recovered, a survivor":            {changes{recovered, continued, survivor}, false},
+		"continued, no evidence is left":   {changes{continued}, true},
+		"new, with a later foreign PVC":    {changes{recorded(v1alpha1.LineageNew), retained}, false},
 		"retained PVCs":                    {changes{retained}, true},
 		"retained PVCs, a synced survivor": {changes{retained, survivor, neverServed}, true},
 		"retained PVCs without a quorum":   {changes{retained, survivor, neverServed, quorumLost}, false},
@@ -166,8 +157,8 @@ func TestRestore_WaitsForAnApprovalOnlyIfItMayBeARepetition(t *testing.T) {
 		"checking an empty store":          {changes{neverServed, waiting()}, false},
 		"bootstrapped from its own":        {changes{clone}, true},
 		"an import":                        {changes{clone, func(a *applied) { a.backup.Spec.Source = &v1alpha1.ExternalEtcd{} }}, false},
-		"a clone, its original's data":     {changes{clone, ofOriginal, after(time.Second)}, false},
-		"a clone, applied with its backup": {changes{clone, incomplete, after(time.Second)}, false},
+		"a clone, its original's data":     {changes{clone, ofOriginal}, false},
+		"a clone, applied with its backup": {changes{clone, incomplete}, false},
 		"the operator's first data":        {changes{clone, neverServed, func(a *applied) { a.restore.Name = "demo-bootstrap" }}, false},
 		"the cause has gone, no answer":    {changes{func(a *applied) { a.restore.Status = held(t).Status }}, true},
 	} {

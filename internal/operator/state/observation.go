@@ -122,6 +122,8 @@ type Cluster struct {
 	ExpectsEmptyStore bool
 	// ActiveRestore is the EtcdRestore that it waits for, if it does.
 	ActiveRestore ActiveRestore
+	// Lineage is whether the cluster has or awaits the data of an earlier one with its name.
+	Lineage v1alpha1.Lineage
 	// FrozenFor is the EtcdRestore that has had etcd refuse writes by the alarm CORRUPT for no member, so that all members stop with the same keys. It is empty if
 	// another alarm is raised.
 	FrozenFor string
@@ -143,6 +145,8 @@ type Spec struct {
 	Bootstrap string
 	// RequiresBootstrap reports that the PVCs of an earlier cluster are no substitute for that data.
 	RequiresBootstrap bool
+	// PrefersStore reports that spec.backup.initialData is Latest.
+	PrefersStore bool
 	// Version is the etcd version to run next, MAJOR.MINOR.PATCH: that of the spec, or one on the way to it, see
 	// [NextVersion].
 	Version string

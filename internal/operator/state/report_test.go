@@ -18,7 +18,7 @@ func TestReportOf_ClassifiesEveryField(t *testing.T) {
 	own := []string{
 		"ObservedGeneration", "Phase", "ClusterID", "BootstrapMembers", "NextOrdinal", "Version", "Leader", "MemberCount", "ReadyMembers",
 		"QuorumLostSince", "Ready", "Endpoints", "Aliases", "DBSize", "Members", "DataCheck", "Auth", "Incidents", "Rollout", "Maintenance",
-		"MeasuredAt", "Selector", "Conditions", "AmbientMesh", "EncryptsBackups", "FirstAvailableAt",
+		"MeasuredAt", "Selector", "Conditions", "AmbientMesh", "EncryptsBackups", "Lineage",
 	}
 	cluster := &v1alpha1.EtcdCluster{}
 	randfill.NewWithSeed(1).NilChance(0).Funcs(func(m **v1alpha1.Moment, _ randfill.Continue) { *m = &v1alpha1.Moment{} }).Fill(&cluster.Status)

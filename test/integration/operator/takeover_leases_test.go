@@ -30,13 +30,11 @@ func (s *scene) prepareRestoreWithLeases(string) {
 	s.sealed()
 }
 
-// checkRestoreWithLeases confirms the restore, which must still report the lease. status.firstAvailableAt cannot be
-// derived from the condition Available, because the restore has stopped the cluster since.
+// checkRestoreWithLeases confirms the restore, which must still report the lease. The cluster gets a lineage.
 func (s *scene) checkRestoreWithLeases(release string) {
-	firstAvailable := s.cluster().Status.FirstAvailableAt
 	expired := s.restoreIs("unconfirmed", "Restored").Status.LeasesExpiredAt
-	if firstAvailable == nil || expired == nil {
-		s.Fatalf("the recording has firstAvailableAt %v and leasesExpiredAt %v", firstAvailable, expired)
+	if expired == nil {
+		s.Fatal("the recording has no leasesExpiredAt")
 	}
 	s.takeOver(release, func() {})
 	s.changeRestore("unconfirmed", v1alpha1.CompleteNow)
@@ -44,8 +42,8 @@ func (s *scene) checkRestoreWithLeases(release string) {
 	if got := restore.Status.LeasesExpiredAt; !expired.Equal(got) {
 		s.Errorf("status.leasesExpiredAt is %v, and was %v", got, expired)
 	}
-	if got := s.settled().Status.FirstAvailableAt; !firstAvailable.Equal(got) {
-		s.Errorf("status.firstAvailableAt is %v, and was %v", got, firstAvailable)
+	if got := s.settled().Status.Lineage; got != v1alpha1.LineageNew {
+		s.Errorf("status.lineage is %q", got)
 	}
 	s.holds("key", "in the backup")
 	s.lacks("lock")

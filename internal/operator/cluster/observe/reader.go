@@ -143,7 +143,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	observed.Cluster.Recorded = c.Lifecycle().Recall(recorded, held.Claims)
-	if observed.Cluster.ActiveRestore, err = restores.ActiveRestore(ctx, c); err != nil {
+	if err := readRestoreState(ctx, restores, c, &observed.Cluster); err != nil {
 		return Observed{}, err
 	}
 	if err := r.askEtcd(ctx, c, held, &observed); err != nil {
@@ -181,6 +181,14 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return Observed{}, err
 	}
 	return observed, nil
+}
+
+func readRestoreState(ctx context.Context, r *restore.Reader, c resources.Cluster, seen *state.Cluster) (err error) {
+	if seen.ActiveRestore, err = r.ActiveRestore(ctx, c); err != nil {
+		return err
+	}
+	seen.Lineage, err = r.Lineage(ctx, c)
+	return err
 }
 
 // setDesired adds the spec that the members should run next, and returns the cluster with it.
@@ -338,8 +346,9 @@ func spec(cluster *v1alpha1.EtcdCluster, built resources.Cluster, members []stri
 	return state.Spec{
 		Size: size, Restore: built.Lifecycle().StoppedFor(), PinnedFor: built.Lifecycle().PinnedFor(),
 		Bootstrap: built.Lifecycle().BootstrapBackup(), Version: built.Spec.Version, FinalVersion: cluster.Spec.Version,
-		Image: built.Spec.Image, RequiresBootstrap: built.Lifecycle().RequiresBootstrap(),
-		MemberHash: built.MemberHash(), RestartHash: built.RestartHash(), StorageHash: built.StorageHash(),
+		Image: built.Spec.Image, RequiresBootstrap: built.Spec.Bootstrap != nil,
+		PrefersStore: built.Lifecycle().PrefersStore(),
+		MemberHash:   built.MemberHash(), RestartHash: built.RestartHash(), StorageHash: built.StorageHash(),
 		SnapshotCount: built.Settings().SnapshotCount(),
 		Replace:       named(built, v1alpha1.AnnotationReplaceMembers), WrongData: named(built, v1alpha1.AnnotationWrongData),
 		UnhealthyAfter:     cluster.Spec.Healing.MemberUnhealthyAfter.Duration,

@@ -70,10 +70,15 @@ func describeEarlierData(v *state.View, pvcs []string) string {
 		return fmt.Sprintf("PVCs %s belong to an earlier cluster named %s, but their annotations do not identify a single etcd cluster. %s",
 			names, v.Cluster.Name, retainedDataAdvice)
 	}
-	return fmt.Sprintf("PVCs %s have the data of an earlier cluster with this name, but spec.bootstrap requests other data"+
+	message := fmt.Sprintf("PVCs %s have the data of an earlier cluster with this name, "+
+		"but spec.bootstrap requests other data"+
 		"\nTo continue with the data on the PVCs, remove spec.bootstrap"+
 		"\nTo start from spec.bootstrap, give the cluster another name, or delete the PVCs and their data: %s",
 		names, kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", pvcs...))
+	if v.Cluster.Spec.PrefersStore {
+		message += "\nBefore you delete them, set spec.backup.initialData to Empty, or the store's latest data may be used"
+	}
+	return message
 }
 
 // copiedVolumes tells of claims with a copy of the data of another cluster, which exists.

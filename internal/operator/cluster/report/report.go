@@ -93,12 +93,12 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	return keepFigures(r, old, v.Now, v.FleetSize)
 }
 
-// reportAvailability sets the condition Available, and records when it was first true.
+// reportAvailability sets the condition Available, and records the lineage when that is first true.
 func reportAvailability(v *state.View, availability reporting.Condition, r *state.Report) {
 	r.SetCondition(availability, v.Cluster.Recorded, v.Now)
-	if r.FirstAvailableAt = v.Cluster.Recorded.FirstAvailableAt; r.FirstAvailableAt == nil && availability.Status == reporting.True {
-		since, _ := r.Condition(v1alpha1.ConditionAvailable)
-		r.FirstAvailableAt = &since.LastTransitionTime
+	r.Lineage = v.Cluster.Recorded.Lineage
+	if r.Lineage == "" && availability.Status == reporting.True {
+		r.Lineage = v.Cluster.Lineage
 	}
 }
 

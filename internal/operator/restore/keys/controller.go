@@ -32,7 +32,7 @@ type Reconciler struct {
 	// Progress, if set, queries the progress of an agent. See [jobs.AskProgress].
 	Progress func(ctx context.Context, address string) (task.Progress, error)
 	// Request reads what decides whether a restore needs an approval.
-	Request func(context.Context, *v1alpha1.EtcdRestore, resources.Cluster, *v1alpha1.EtcdBackup) (restoreplan.Request, error)
+	Request func(context.Context, *v1alpha1.EtcdRestore, resources.Cluster) (restoreplan.Request, error)
 	// UnfinishedRestores lists the restores that are replacing all data of a cluster.
 	UnfinishedRestores func(ctx context.Context, namespace, cluster string) ([]v1alpha1.EtcdRestore, error)
 }
@@ -104,7 +104,7 @@ func (r Reconciler) observeKeys(ctx context.Context, restore *v1alpha1.EtcdResto
 			return o, err
 		}
 	}
-	if o.Request, err = r.Request(ctx, restore, o.cluster, o.source.EtcdBackup); err != nil {
+	if o.Request, err = r.Request(ctx, restore, o.cluster); err != nil {
 		return o, err
 	}
 	read := func(undo bool) (reporting.Job, error) {

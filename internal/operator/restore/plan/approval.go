@@ -11,15 +11,11 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// syncPeriod is how long after a cluster first serves its sync may still apply objects, for example in a later wave.
-const syncPeriod = time.Hour
-
 // Request is an EtcdRestore that has not started, with what shows whether a sync or a namespace restore has recreated it.
 type Request struct {
-	// Restore is nil once it has started. Cluster and Backup are nil if they do not exist, or none is named.
+	// Restore is nil once it has started. Cluster is nil if it does not exist.
 	Restore *v1alpha1.EtcdRestore
 	Cluster *v1alpha1.EtcdCluster
-	Backup  *v1alpha1.EtcdBackup
 	// HasSafetyBackup reports that another EtcdRestore with this name has left its safety backup.
 	HasSafetyBackup bool
 	// Continues reports that the cluster has or awaits the data of an earlier one with its name.
@@ -88,35 +84,18 @@ func (q Request) repetition() (reason BlockerReason, cause string) {
 		return otherApproved, ""
 	case decided && r.Status.Phase == "":
 		return createdDecided, string(r.Spec.Completion)
-	case c == nil || !q.Continues:
-	case q.isEarly():
-		return createdEarly, c.Name
-	case q.namesEarlierData():
-		return namesEarlierData, c.Name
+	case c != nil && q.Continues && !q.recoversQuorum():
+		return clusterContinues, c.Name
 	}
 	return BlockerReason{}, ""
 }
 
-// isEarly reports whether the sync that created the cluster may also have created the restore. A recovery from a survivor
-// is refused while there is a quorum, so it is only held while the members first start.
-func (q Request) isEarly() bool {
-	served := q.Cluster.Status.FirstAvailableAt
-	if q.Restore.Spec.Survivor != nil {
-		return served == nil && reporting.ClusterCondition(q.Cluster, v1alpha1.ConditionAvailable).Reason != v1alpha1.ReasonQuorumLost
-	}
-	return served == nil || q.Restore.CreationTimestamp.Time.Before(served.Add(syncPeriod))
-}
-
-// namesEarlierData reports whether the restore names a time, a complete backup or a revision from before its cluster.
-func (q Request) namesEarlierData() bool {
-	spec, created, source := q.Restore.Spec, q.Cluster.CreationTimestamp, lifecycle.Of(q.Cluster).Recovery().Source
-	switch {
-	case spec.PointInTime != nil:
-		return spec.PointInTime.Time.Before(created.Time)
-	case q.Backup != nil && q.Backup.Status.CompletedAt.Before(&created):
-		return true
-	}
-	return source != nil && spec.Revision != 0 && spec.Revision <= source.Revision
+// recoversQuorum reports whether the restore is a recovery from a survivor that cannot be a harmful repetition. It is
+// refused while there is a quorum, so it is only held while the members first start.
+func (q Request) recoversQuorum() bool {
+	hasServed := q.Cluster.Status.Lineage != ""
+	available := reporting.ClusterCondition(q.Cluster, v1alpha1.ConditionAvailable)
+	return q.Restore.Spec.Survivor != nil && (hasServed || available.Reason == v1alpha1.ReasonQuorumLost)
 }
 
 func storeIsChecked(o Observation) Blocker {

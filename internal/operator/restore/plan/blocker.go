@@ -51,8 +51,7 @@ var (
 	nameUsed         = BlockerReason{"NameUsed", needsApproval}
 	otherApproved    = BlockerReason{"OtherApproved", needsApproval}
 	createdDecided   = BlockerReason{"CreatedDecided", needsApproval}
-	createdEarly     = BlockerReason{"CreatedEarly", needsApproval}
-	namesEarlierData = BlockerReason{"NamesEarlierData", needsApproval}
+	clusterContinues = BlockerReason{"ClusterContinues", needsApproval}
 	stillUnapproved  = BlockerReason{"StillUnapproved", needsApproval}
 )
 

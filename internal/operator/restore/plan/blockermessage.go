@@ -25,13 +25,8 @@ var blockerMessages = map[BlockerReason]func(Blocker) string{
 		return b.unapproved("spec.approvedUID is the UID of another EtcdRestore")
 	},
 	createdDecided: func(b Blocker) string { return b.unapproved("it was created with spec.completion " + b.Cause) },
-	createdEarly: func(b Blocker) string {
-		return b.unapproved("EtcdCluster " + b.Cause + " continues an earlier cluster, " +
-			"and had not served for an hour when this restore was created")
-	},
-	namesEarlierData: func(b Blocker) string {
-		return b.unapproved("EtcdCluster " + b.Cause + " continues an earlier cluster, " +
-			"and this restore names data from before it was created")
+	clusterContinues: func(b Blocker) string {
+		return b.unapproved("EtcdCluster " + b.Cause + " continues an earlier cluster, in which this restore may have run")
 	},
 	stillUnapproved: cause,
 
