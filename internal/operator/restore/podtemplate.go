@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -46,6 +47,14 @@ func (r Target) clusterFor(member string) resources.Cluster {
 		pod.Affinity.NodeAffinity = nil
 	}
 	return c
+}
+
+// mountsWAL reports whether a member's StatefulSet has a PVC for the WAL, and the spec still describes that PVC.
+func (r Target) mountsWAL(member string) bool {
+	isWAL := func(pvc corev1.PersistentVolumeClaim) bool { return pvc.Name == naming.WALVolume }
+	return r.Cluster.Spec.Storage.WAL != nil && slices.ContainsFunc(r.Revisions, func(set resources.Revision) bool {
+		return set.Name == member && slices.ContainsFunc(set.Spec.VolumeClaimTemplates, isWAL)
+	})
 }
 
 // union appends the items of b that a lacks.

@@ -44,6 +44,8 @@ func TestRecreation_WithBootstrapWaitsBesideItsPVCs(t *testing.T) {
 	s.recreate(retainsPVCs, bootstrap, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{Store: store, InitialData: v1alpha1.InitialDataLatest}
 	})
+	s.awaitsDecision(v1alpha1.ReasonDataVolumesExist, "remove spec.bootstrap", "initialData to Empty")
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Bootstrap = nil })
 	s.settled()
 	s.holds("key", "on the PVC")
 
@@ -52,6 +54,15 @@ func TestRecreation_WithBootstrapWaitsBesideItsPVCs(t *testing.T) {
 	s.delete(s.claimOf("demo-0"))
 	s.restoreIs("demo-bootstrap", "Completed")
 	s.holds("key", "backed up")
+
+	// Nothing but the status shows any longer that the cluster continues an earlier one.
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Bootstrap = nil })
+	s.settled()
+	s.restore("from-git", "not-yet-taken")
+	s.restoreIs("from-git", v1alpha1.RestorePhasePending, "continues an earlier cluster")
+	s.backup("not-yet-taken", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store = &store })
+	s.becomes("not-yet-taken", "Completed", "Complete", metav1.ConditionTrue)
+	s.restoreIs("from-git", v1alpha1.RestorePhasePending, "continues an earlier cluster")
 }
 
 func TestRecreation_WithoutEncryptionStoresNothingUntilThatIsStated(t *testing.T) {

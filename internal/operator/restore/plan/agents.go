@@ -36,12 +36,18 @@ func (o Observation) onEachVolume(kind Kind) volumeWork {
 		agent := o.Agents[key]
 		problem := cmp.Or(o.outOfReach(kind, member), agent.Message)
 		switch {
-		case agent.Ended && !agent.Failed, o.doesWithout(kind, member):
+		case agent.Ended && !agent.Failed && !o.Claims[member].Terminating, o.doesWithout(kind, member):
 			continue
 		case agent.Foreign:
 			work.trouble = nameTaken(o.Name, key)
-		case o.Claims[member].Missing:
+		case o.Claims[member].Missing, o.Claims[member].Terminating && kind == Confirm:
 			continue // There is no data to roll back or to delete.
+		case o.Claims[member].Terminating:
+			// No pod can start with such a PVC, and even one that has finished keeps it from being deleted.
+			if agent.IsRemovable() {
+				work.actions = append(work.actions, RemoveAgent{key})
+			}
+			work.trouble = fmt.Sprintf("the PVCs of %s are terminating", member)
 		case !agent.Exists:
 			work.actions = append(work.actions, StartAgent{key, member})
 		case agent.Ended && !agent.Terminating:

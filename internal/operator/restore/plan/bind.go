@@ -70,6 +70,11 @@ func (o Observation) bindAgents(unbound []string) (actions []Action, problems []
 		key := AgentKey{Bind, i}
 		switch agent := o.Agents[key]; {
 		case o.isLost(member):
+		case o.Claims[member].Terminating:
+			if agent.IsRemovable() {
+				actions = append(actions, RemoveAgent{key})
+			}
+			problems = append(problems, fmt.Sprintf("the PVCs of %s are terminating", member))
 		case o.Claims[member].Missing:
 			actions = append(actions, MakeClaims{Member: member})
 		case agent.Foreign:

@@ -113,7 +113,14 @@ func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed 
 		agent := o.Agents[key]
 		switch {
 		case o.isLost(member):
+		case claim.Terminating && o.Survivor != nil && agent.IsRemovable():
+			lacks = append(lacks, fmt.Sprintf("the PVCs of %s are terminating, and have the only copy of the data: to "+
+				"keep it, set the reclaim policy of their PVs to Retain. Then run: %s",
+				member, o.Namespace.Delete("job", JobName(o.Name, key))))
 		case claim.Terminating:
+			if agent.IsRemovable() {
+				d.add(RemoveAgent{key}) // Kubernetes keeps a PVC while a pod names it, even one that has finished.
+			}
 			lacks = append(lacks, fmt.Sprintf("the PVCs of %s are terminating", member))
 		case claim.Missing:
 			d.Actions = append(d.Actions, MakeClaims{Member: member})

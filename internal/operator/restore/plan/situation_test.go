@@ -91,6 +91,7 @@ func (w *world) apply(text string) {
 	}
 	for member, data := range s.Volumes {
 		delete(w.volumes, member)
+		delete(w.aside, member)
 		if data != nil {
 			w.volumes[member] = *data
 		}
