@@ -130,6 +130,7 @@ func (r Reconciler) keysTarget(ctx context.Context, o *observedKeys) (waiting st
 	}
 	o.cluster, o.ClusterID = r.Reader.Cluster(cluster), cluster.Status.ClusterID
 	others, err := r.UnfinishedRestores(ctx, name.Namespace, name.Name)
+	o.Replacing = len(others) > 0
 	switch decision := o.cluster.Lifecycle().InProgress().With(operation.Restore, len(others) > 0).Decide(operation.KeyRestore); {
 	case err != nil:
 		return "", err

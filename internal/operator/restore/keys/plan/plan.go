@@ -38,7 +38,9 @@ type Observation struct {
 	// Rejected is the API server's error for the last attempt to create a Job.
 	Rejected string
 	// ClusterID is etcd's current ID of the cluster.
-	ClusterID     string
+	ClusterID string
+	// Replacing reports that a restore of all data is in progress, which may still be rolled back.
+	Replacing     bool
 	Restore, Undo reporting.Job
 	Recorded      restoreplan.Report
 }
@@ -97,6 +99,14 @@ func Decide(o Observation) Decision {
 	return d
 }
 
+const replaced = "the cluster's data was replaced after this restore of keys started"
+
+// isOvertaken reports whether the data that the restore has written to is permanently gone.
+func (o Observation) isOvertaken() bool {
+	started := o.Recorded.ClusterID
+	return !o.Replacing && started != "" && o.ClusterID != "" && o.ClusterID != started
+}
+
 func (o Observation) write(d *Decision) {
 	switch agent := o.Restore; {
 	case agent.Keys != nil && !agent.Failed && o.DryRun:
@@ -108,6 +118,12 @@ func (o Observation) write(d *Decision) {
 	case agent.Keys != nil && !agent.Failed:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseCompleted, v1alpha1.ReasonCompleted, "Restored keys: "+describeKeys(agent.Keys))
+	case o.isOvertaken():
+		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, "Stopped, because "+replaced+
+			". To restore the keys into that data, create another EtcdRestore")
+	case agent.Ended && o.Replacing:
+		// Only the end of that restore shows whether the keys that were written remain.
+		o.report(d, v1alpha1.RestorePhaseWriting, v1alpha1.ReasonWaiting, o.Waiting)
 	case agent.Ended:
 		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("%s. To undo any keys that were written, run: %s", agent.Message, o.Namespace.RollBackRestore(o.Name)))
 	default:
@@ -119,6 +135,10 @@ func (o Observation) rollBack(d *Decision) {
 	switch agent := o.Undo; {
 	case o.Recorded.ClusterID == "" || o.DryRun:
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back; no keys had been changed")
+	case o.isOvertaken() && (agent.Keys == nil || agent.Failed):
+		d.Restore = cleanUpKeys(o.Restore)
+		d.Undo = cleanUpKeys(agent)
+		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "Not rolled back, because "+replaced)
 	case o.Restore.Exists && !o.Restore.Foreign:
 		// Its pod must be gone, or it could write a key after the undo has passed it.
 		d.Restore = cleanUpKeys(o.Restore)
@@ -192,6 +212,9 @@ func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason rep
 	d.Report.Phase, d.Report.CompletedAt = phase, nil
 	if phase.Finished() {
 		d.Report.CompletedAt = reporting.TimeTo(o.Now)
+	}
+	if phase == o.Recorded.Phase && o.Recorded.CompletedAt != nil {
+		d.Report.CompletedAt = o.Recorded.CompletedAt
 	}
 }
 

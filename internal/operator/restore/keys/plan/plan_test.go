@@ -89,3 +89,46 @@ func TestDecide_ReportsProgressWithFewStatusWrites(t *testing.T) {
 		}
 	}
 }
+
+func TestOvertakenRestore_EndsWithoutARollback(t *testing.T) {
+	failed := reporting.Job{Exists: true, Ended: true, Failed: true, Message: "connection refused"}
+	o := plan.Observation{
+		Now:       time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC),
+		Recorded:  restoreplan.Report{Phase: v1alpha1.RestorePhaseWriting, ClusterID: "c1"},
+		Restore:   failed,
+		ClusterID: "c1",
+		Replacing: true,
+		Waiting:   "another restore is in progress",
+	}
+	expect := func(o plan.Observation, phase v1alpha1.RestorePhase, advisesRollback bool) plan.Decision {
+		t.Helper()
+		d := plan.Decide(o)
+		message := d.Report.Condition().Message
+		advises := strings.Contains(message, "restore rollback")
+		if d.Report.Phase != phase || advises != advisesRollback || d.Undo == plan.StartJob {
+			t.Errorf("got %s, %q and the step %d for the undo Job; want %s", d.Report.Phase, message, d.Undo, phase)
+		}
+		return d
+	}
+	expect(o, v1alpha1.RestorePhaseWriting, false)
+
+	o.Replacing = false
+	o.Waiting = ""
+	expect(o, v1alpha1.RestorePhaseFailed, true) // The other restore was rolled back.
+
+	o.ClusterID = "c2"
+	o.Recorded = expect(o, v1alpha1.RestorePhaseFailed, false).Report
+
+	o.RollBack = true
+	o.Recorded = expect(o, v1alpha1.RestorePhaseFailed, false).Report
+	o.Now = o.Now.Add(time.Hour)
+	if later := plan.Decide(o).Report; !reflect.DeepEqual(later, o.Recorded) {
+		t.Errorf("the status changes from %+v to %+v", o.Recorded, later)
+	}
+
+	o.Recorded.Phase = v1alpha1.RestorePhaseRollingBack
+	o.Undo = failed
+	if d := expect(o, v1alpha1.RestorePhaseFailed, false); d.Undo != plan.DeleteJob {
+		t.Error("the undo Job stays")
+	}
+}
