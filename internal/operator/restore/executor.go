@@ -51,6 +51,8 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 		return w.makeSafetyBackup(ctx, o, o.Safety.Name)
 	case restoreplan.BackUpDiscarded:
 		return w.makeSafetyBackup(ctx, o, o.Discarded.Name)
+	case restoreplan.DeleteBackup:
+		return w.DeleteUnchanged(ctx, "EtcdBackup", o.SafetyBackups[step.Name])
 	case restoreplan.StopCluster:
 		return w.stopCluster(ctx, o, step.Freeze)
 	case restoreplan.CommitRestore:

@@ -52,6 +52,8 @@ type Observed struct {
 	InPod map[string]string
 	// Endpoints are the members that are about to stop.
 	Endpoints []etcd.Endpoint
+	// SafetyBackups are the existing backups from before the restore and before its rollback, by name.
+	SafetyBackups map[string]*v1alpha1.EtcdBackup
 }
 
 // Observe reads everything about an EtcdRestore. The object is to be read live, and everything here that tells whether members run
@@ -108,10 +110,10 @@ func (r *Reader) Observe(ctx context.Context, restore *v1alpha1.EtcdRestore) (Ob
 	observed.OwnData, observed.KeepsLeases = built.hasOwnData(), built.keepsLeases(observed.Cluster.AwaitsFirstData)
 	built.Auth = observed.Auth()
 	observed.Target = built
+	if err := r.safety(ctx, built, &observed); err != nil {
+		return Observed{}, err
+	}
 	if built.Cluster.EtcdCluster != nil {
-		if err := r.safety(ctx, built, &observed); err != nil {
-			return Observed{}, err
-		}
 		for _, member := range slices.Concat(observed.Recorded.LeftBehind, observed.Recorded.Members) {
 			if err := r.claimsToRestore(ctx, built, &observed, member); err != nil {
 				return Observed{}, err

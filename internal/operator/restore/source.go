@@ -13,7 +13,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
@@ -166,37 +165,5 @@ func (r *Reader) oneNodeClaim(ctx context.Context, built *Target, observed *Obse
 	if len(modes) > 0 && !slices.Contains(modes, corev1.ReadWriteMany) && !slices.Contains(modes, corev1.ReadOnlyMany) {
 		observed.OneNodeClaim = claim.Name
 	}
-	return nil
-}
-
-// safety reads the backups that are taken before the restore and before its rollback.
-func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) error {
-	hasStore := built.Cluster.Spec.Backup != nil || built.Backup.EtcdBackup != nil
-	if hasStore && built.Status.Phase == v1alpha1.RestorePhaseRollingBack {
-		if err := r.readSafety(ctx, built, built.uniqueName(task.DiscardedSuffix), &observed.Discarded); err != nil {
-			return err
-		}
-	}
-	err := r.readSafety(ctx, built, built.SafetyBackup(), &observed.Safety)
-	if observed.Safety.Foreign {
-		observed.Safety = restoreplan.Safety{} // An earlier EtcdRestore with this name has left that backup.
-		return r.readSafety(ctx, built, built.uniqueName("-safety"), &observed.Safety)
-	}
-	return err
-}
-
-func (r *Reader) readSafety(ctx context.Context, built Target, name string, s *restoreplan.Safety) error {
-	s.Name = name
-	backup := &v1alpha1.EtcdBackup{}
-	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); !exists {
-		return err
-	}
-	complete := catalog.Conditions(backup).Complete
-	s.Exists, s.Foreign, s.Message = true, backup.Annotations[naming.AnnotationSafetyFor] != string(built.UID), complete.Message
-	s.Complete, s.Failed = complete.Status == reporting.True, backup.Status.Phase == v1alpha1.BackupPhaseFailed
-	// The archiver stores what it has received when it is stopped. Its condition outlives it only if it was lagging.
-	s.Revision, s.InSourceStore = backup.Status.Revision, backup.Spec.Store != nil
-	s.Archived = built.Cluster.Archives() && reporting.ClusterCondition(built.Cluster.EtcdCluster, v1alpha1.ConditionArchived).Status != reporting.False
-	s.Waits = backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns
 	return nil
 }

@@ -36,6 +36,9 @@ type BackUp struct{}
 // BackUpDiscarded takes the backup before a rollback.
 type BackUpDiscarded struct{ BackUp }
 
+// DeleteBackup deletes an incomplete EtcdBackup that the restore has created.
+type DeleteBackup struct{ Name string }
+
 // StopCluster has all members stop, and pins the part of the cluster's spec that the restore depends on. With Freeze etcd changes no key
 // from right before, so that all members stop with the same keys; if that fails, they stop all the same.
 type StopCluster struct{ Freeze bool }
@@ -83,6 +86,7 @@ type AbandonAgent struct{ AgentKey }
 func (AddFinalizer) action()       {}
 func (RemoveFinalizer) action()    {}
 func (BackUp) action()             {}
+func (DeleteBackup) action()       {}
 func (StopCluster) action()        {}
 func (ResumeCluster) action()      {}
 func (CommitRestore) action()      {}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -69,37 +68,4 @@ func (o Observation) beginChanges(d *Decision) {
 	default:
 		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, d.Report.withLoss("Stopping the members"))
 	}
-}
-
-// backUp waits for the safety backup.
-func (o Observation) backUp(d *Decision) {
-	d.RequeueAfter = waitingInterval
-	switch s := o.Safety; {
-	case !s.Exists:
-		o.report(d, v1alpha1.RestorePhaseBackingUp, v1alpha1.ReasonRestoring, "Taking a safety backup")
-		d.Report.SafetyBackup = s.Name
-		d.Actions = append(d.Actions, BackUp{})
-	case s.Failed:
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("No data was changed: the safety backup %s failed: %s", s.Name, s.Message))
-	case s.Complete:
-		d.Events = append(d.Events, s.event())
-		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
-		d.RequeueAfter = immediately
-	default:
-		reason := v1alpha1.ReasonRestoring
-		if s.Waits {
-			reason = v1alpha1.ReasonWaiting
-		}
-		o.report(d, v1alpha1.RestorePhaseBackingUp, reason, fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message))
-	}
-}
-
-// event reports where a completed safety backup is, and that nothing deletes it automatically.
-func (s Safety) event() reporting.Event {
-	store := "the cluster's store"
-	if s.InSourceStore {
-		store = "the store of the restored backup, because the cluster has none"
-	}
-	return reporting.Event{Reason: v1alpha1.ReasonRestoring, Message: fmt.Sprintf(
-		"Took the safety backup %s in %s. It stays there even if you delete its EtcdBackup; see %s", s.Name, store, kubectl.Help("backups delete"))}
 }

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 
 	"k8s.io/utils/ptr"
@@ -88,15 +87,4 @@ func (o Observation) untouched() bool {
 		}
 	}
 	return !o.served() && o.Cluster.data() == o.Recorded.EarlierClusterID && len(o.Recorded.Members) > 0 && len(o.Recorded.LostMembers) == 0
-}
-
-// unsaved describes the writes between the safety backup and the stop at a revision, which is 0 if it is unknown.
-func (s Safety) unsaved(stopped int64) string {
-	switch {
-	case s.Revision == 0, s.Foreign, s.Archived, stopped > 0 && stopped <= s.Revision:
-		return ""
-	case stopped == 0:
-		return fmt.Sprintf("any writes after revision %d of the previous data are not in the safety backup %s", s.Revision, s.Name)
-	}
-	return fmt.Sprintf("revisions %d to %d of the previous data were written after the safety backup %s, and are in no backup", s.Revision+1, stopped, s.Name)
 }

@@ -66,6 +66,8 @@ func (o Observation) cleanUp(d *Decision) {
 		}
 	}
 	slices.SortFunc(d.Actions, func(a, b Action) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+	d.add(o.Safety.cancellation()...)
+	d.add(o.Discarded.cancellation()...)
 	if o.Cluster.PinnedFor == o.Name && !o.clusterReplaced() || o.Cluster.PinnedFor == "" && o.Cluster.LacksOrigin {
 		d.Actions = append(d.Actions, CommitRestore{})
 	}

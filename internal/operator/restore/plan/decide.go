@@ -103,6 +103,7 @@ func (o Observation) decide(d *Decision) {
 		o.rollBack(d, why)
 	case o.Deleting && !o.hasBegun() && phase != v1alpha1.RestorePhaseConfirming && phase != v1alpha1.RestorePhaseRollingBack:
 		// Nothing was touched.
+		d.add(o.Safety.cancellation()...)
 		d.Actions = append(d.Actions, RemoveFinalizer{})
 	case o.Completion == RollBackNow && o.isPreparing():
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: spec.completion was set to RollBack before the restore started")

@@ -195,7 +195,7 @@ type Backup struct {
 
 // Safety is the backup that is made before.
 type Safety struct {
-	Exists, Complete, Failed bool
+	Exists, Complete, Failed, Deleting bool
 	// Waits is whether something is in its way, such as a Secret that is missing.
 	Waits         bool
 	Foreign       bool

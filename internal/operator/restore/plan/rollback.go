@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -23,6 +22,9 @@ func (o Observation) rollBack(d *Decision, why string) {
 func (o Observation) continueRollBack(d *Decision) {
 	d.RequeueAfter = stepInterval
 	c := o.Cluster
+	if c.StoppedFor == o.Name {
+		d.add(o.Discarded.cancellation()...)
+	}
 	missed := cmp.Or(nodesAreReachable(o).Message(), o.missedBack())
 	switch {
 	case o.hadNoData():
@@ -64,6 +66,7 @@ func (o Observation) stopForRollBack(d *Decision) {
 		o.block(d, v1alpha1.RestorePhaseRollingBack, passesPreflight(o))
 		o.keepNotes(d)
 	case o.Cluster.StoppedFor == "":
+		d.add(o.Discarded.cancellation()...)
 		d.add(StopCluster{})
 		o.recordRollBackLeaseTime(&d.Report)
 		o.reportRollBack(d, "waiting for all members to stop")
@@ -85,36 +88,6 @@ func (o Observation) reportRollBack(d *Decision, message string) {
 
 func (o Observation) rollBackIsLate() bool {
 	return o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= rollBackLimit
-}
-
-// awaitsDiscardedBackup reports whether a rollback waits for the backup of the writes that it is about to discard. If
-// that cannot be taken, only a rollback that skips safety backups, or that ends the serving of wrong data, proceeds.
-func (o Observation) awaitsDiscardedBackup() bool {
-	s := o.Discarded
-	taken := s.Complete && !s.Foreign
-	possible := s.Name != "" && o.runsRestored() && o.Cluster.Serves
-	required := o.SafetyWanted && (o.Deleting || o.Completion == RollBackNow)
-	return possible && !taken && (required || !o.discardedBackupIsStuck())
-}
-
-func (o Observation) discardedBackupIsStuck() bool {
-	s := o.Discarded
-	return s.Failed || s.Foreign || s.Waits || !lastStepSucceeded(o).IsZero() || o.rollBackIsLate()
-}
-
-func (o Observation) backUpDiscarded(d *Decision) {
-	s := o.Discarded
-	d.RequeueAfter = time.Second
-	if !s.Exists {
-		d.add(BackUpDiscarded{})
-	}
-	reason := v1alpha1.ReasonRollingBack
-	message := "backing up the current data as EtcdBackup " + s.Name
-	if o.discardedBackupIsStuck() {
-		reason = v1alpha1.ReasonRestoreBlocked
-		message += ": " + s.Message + ". Delete it to retry, or run: " + o.Namespace.RollBackWithoutBackup(o.Name)
-	}
-	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
 }
 
 // rollBackVolumes puts the previous data back while no member runs, and then starts the members.

@@ -213,6 +213,12 @@ func (w *world) do(action Action) {
 		w.Safety.Exists, w.Safety.Complete = true, true
 	case BackUpDiscarded:
 		w.Discarded.Exists = true
+	case DeleteBackup:
+		for _, backup := range []*Safety{&w.Safety, &w.Discarded} {
+			if backup.Name == a.Name {
+				*backup = Safety{Name: a.Name}
+			}
+		}
 	case StopCluster:
 		w.Cluster.StoppedFor, w.Cluster.PinnedFor = w.Name, w.Name
 		w.frozen = w.frozen || (a.Freeze && !w.noQuorum && !w.freezeFails)
