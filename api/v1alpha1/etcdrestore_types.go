@@ -309,6 +309,22 @@ type EtcdRestoreStatus struct {
 	// +optional
 	EarlierLearners int32 `json:"earlierLearners,omitempty"`
 
+	// EarlierQuorumLost reports that the cluster had no quorum when it stopped.
+	// +optional
+	EarlierQuorumLost bool `json:"earlierQuorumLost,omitempty"`
+
+	// WithoutPreviousData lists the members whose volumes were empty or were lost during the restore.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=63
+	// +optional
+	WithoutPreviousData []string `json:"withoutPreviousData,omitempty"`
+
+	// NoRollback is why the restore cannot be rolled back, if its previous data is gone.
+	// +kubebuilder:validation:MaxLength=4096
+	// +optional
+	NoRollback string `json:"noRollback,omitempty"`
+
 	// NewMember is the member that the restore created because all others were excluded.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional

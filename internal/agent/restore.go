@@ -139,6 +139,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 	if database, err := os.Stat(filepath.Join(target.Data, "member", "snap", "db")); err == nil {
 		filled.Size = database.Size()
 	}
+	filled.NoPreviousData = !target.KeptPreviousData()
 	if frozen {
 		filled.Earlier = earlier
 	}
@@ -166,6 +167,9 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) (task.Result, error) {
 	target := a.target(t)
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return task.Result{}, err
+	}
+	if !target.HasData() {
+		return task.Result{Filled: &task.Filled{NoPreviousData: true}}, nil
 	}
 	expired, err := snapshot.Advance(target, t.Restore.Age(t.Restore.DataTime))
 	err = cmp.Or(err, survivor.RaiseIndex(target.Data, target.WAL, target.Auth.RaftIndex))

@@ -73,6 +73,8 @@ type Filled struct {
 	Content   Content `json:"content"`
 	// Earlier is the last revision of what was there before, if its cluster was frozen for this restore; see [FreezeMark].
 	Earlier int64 `json:"earlier,omitempty"`
+	// NoPreviousData reports that the volume had no data before the restore.
+	NoPreviousData bool `json:"noPreviousData,omitempty"`
 	// Last is the last revision that a member had which was revived.
 	Last int64 `json:"last,omitempty"`
 	// Base is the backup to which changes from an archive were added.
@@ -90,6 +92,7 @@ type Filled struct {
 // HasSameData reports whether two volumes were restored with the same data. What they had before may differ.
 func (f Filled) HasSameData(other Filled) bool {
 	f.Earlier, f.Size, f.AuthDisabled = other.Earlier, other.Size, other.AuthDisabled
+	f.NoPreviousData = other.NoPreviousData
 	f.Time = other.Time // Two archivers may have stored the same revision.
 	return f == other
 }

@@ -33,7 +33,8 @@ func (r *Reader) Lineage(ctx context.Context, c resources.Cluster) (v1alpha1.Lin
 		return v1alpha1.LineageNew, nil
 	}
 	backup := &v1alpha1.EtcdBackup{}
-	exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: c.Namespace, Name: life.BootstrapBackup()}, backup)
+	name := client.ObjectKey{Namespace: c.Namespace, Name: life.BootstrapBackup()}
+	exists, err := kube.Read(ctx, r.Live, name, backup)
 	of, _ := task.AtPath(cmp.Or(backup.Status.Path, backup.Spec.Path))
 	if exists && !isImport(backup) && of.Name == c.Name {
 		return v1alpha1.LineageContinued, nil

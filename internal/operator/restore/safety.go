@@ -37,7 +37,8 @@ func (r *Reader) safety(ctx context.Context, built Target, observed *Observed) (
 
 func (r *Reader) readSafety(ctx context.Context, built Target, o *Observed, name string) (restoreplan.Safety, error) {
 	backup := &v1alpha1.EtcdBackup{}
-	if exists, err := kube.Read(ctx, r.Live, client.ObjectKey{Namespace: built.Namespace, Name: name}, backup); !exists {
+	key := client.ObjectKey{Namespace: built.Namespace, Name: name}
+	if exists, err := kube.Read(ctx, r.Live, key, backup); !exists {
 		return restoreplan.Safety{Name: name}, err
 	}
 	o.SafetyBackups[name] = backup
@@ -46,6 +47,7 @@ func (r *Reader) readSafety(ctx context.Context, built Target, o *Observed, name
 	c := built.Cluster
 	archived := c.EtcdCluster != nil && c.Archives() &&
 		reporting.ClusterCondition(c.EtcdCluster, v1alpha1.ConditionArchived).Status != reporting.False
+	waits := backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns
 	return restoreplan.Safety{
 		Name:          name,
 		Exists:        true,
@@ -53,7 +55,7 @@ func (r *Reader) readSafety(ctx context.Context, built Target, o *Observed, name
 		Deleting:      !backup.DeletionTimestamp.IsZero(),
 		Complete:      complete.Status == reporting.True,
 		Failed:        backup.Status.Phase == v1alpha1.BackupPhaseFailed,
-		Waits:         backup.Status.Phase == v1alpha1.BackupPhasePending && complete.Reason != v1alpha1.ReasonAgentRuns,
+		Waits:         waits,
 		Message:       complete.Message,
 		Revision:      backup.Status.Revision,
 		InSourceStore: backup.Spec.Store != nil,

@@ -268,7 +268,7 @@ func (r *Reader) claimsToRestore(ctx context.Context, built Target, observed *Ob
 		known.ClusterID = same[0]
 	}
 	// All claims were marked before the cluster was let run with the restored data. A member that lost its volumes since has got others.
-	if observed.Recorded.Phase == v1alpha1.RestorePhaseRollingBack && observed.RanRestored() && !marked {
+	if observed.RanRestored() && !marked {
 		known.Missing = true
 	}
 	known.LeftBehind = known.LeftBehind && !known.Missing

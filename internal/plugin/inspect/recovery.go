@@ -69,19 +69,21 @@ func recoveryOf(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, now t
 	return known
 }
 
-// unconfirmedRestore returns the name of the EtcdRestore that waits to be confirmed or rolled back, if the user may read it.
-func unconfirmedRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster) string {
+// unconfirmedRestore returns the EtcdRestore that waits for the user's decision, or nil.
+func unconfirmedRestore(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluster) *v1alpha1.EtcdRestore {
 	name, restore := lifecycle.Of(cluster).PinnedFor(), &v1alpha1.EtcdRestore{}
 	if name == "" || k.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: name}, restore) != nil {
-		return ""
+		return nil
 	}
 	reason := cli.Condition(restore.Status.Conditions, v1alpha1.ConditionComplete).Reason
 	undecided := reason == v1alpha1.ReasonRestoreBlocked || reason == v1alpha1.ReasonRestoreFailed
 	phase := restore.Status.Phase
-	if restore.Spec.Completion == v1alpha1.CompleteManually && phase == v1alpha1.RestorePhaseRestored || phase == v1alpha1.RestorePhaseComparing && undecided {
-		return name
+	manual := restore.Spec.Completion == v1alpha1.CompleteManually
+	if (phase == v1alpha1.RestorePhaseRestored && (manual || undecided)) ||
+		(phase == v1alpha1.RestorePhaseComparing && undecided) {
+		return restore
 	}
-	return ""
+	return nil
 }
 
 // atRisk returns the period of writes that would be lost. Point must be set.

@@ -109,8 +109,12 @@ func (p statusPrinter) cluster(s *summary) error {
 	row("Activity", s.NextStep)
 	if name := s.UnconfirmedRestore; name != "" {
 		commands := kubectl.Namespace(s.Namespace)
-		row("Restore", fmt.Sprintf("EtcdRestore %s is waiting for confirmation, and blocks changes of the spec and other restores\nTo keep its data, run: %s\nTo undo it, run: %s",
-			name, commands.ConfirmRestore(name), commands.RollBackRestore(name)))
+		undo := "To undo it, run: " + commands.RollBackRestore(name)
+		if s.noRollback != "" {
+			undo = "It cannot be rolled back, because " + s.noRollback
+		}
+		row("Restore", fmt.Sprintf("EtcdRestore %s is waiting for confirmation, and blocks changes of the spec and "+
+			"other restores\nTo keep its data, run: %s\n%s", name, commands.ConfirmRestore(name), undo))
 	}
 	row("Problems", s.problems())
 	if trouble, is := s.trouble(); is {

@@ -76,7 +76,8 @@ func describeEarlierData(v *state.View, pvcs []string) string {
 		"\nTo start from spec.bootstrap, give the cluster another name, or delete the PVCs and their data: %s",
 		names, kubectl.Namespace(v.Cluster.Namespace).Delete("pvc", pvcs...))
 	if v.Cluster.Spec.PrefersStore {
-		message += "\nBefore you delete them, set spec.backup.initialData to Empty, or the store's latest data may be used"
+		message += "\nBefore you delete them, set spec.backup.initialData to Empty, " +
+			"or the store's latest data may be used"
 	}
 	return message
 }

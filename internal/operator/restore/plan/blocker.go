@@ -99,5 +99,7 @@ var (
 	survivorDataDoomed  = BlockerReason{"SurvivorDataDoomed", waits}
 	noHealthyVoter      = BlockerReason{"NoHealthyVoter", waits}
 	preflightFailed     = BlockerReason{"PreflightFailed", stalls}
+	previousDataGone    = BlockerReason{"PreviousDataGone", stalls}
+	previousQuorumGone  = BlockerReason{"PreviousQuorumGone", stalls}
 	stepRejected        = BlockerReason{"StepRejected", stalls}
 )

@@ -26,7 +26,8 @@ var blockerMessages = map[BlockerReason]func(Blocker) string{
 	},
 	createdDecided: func(b Blocker) string { return b.unapproved("it was created with spec.completion " + b.Cause) },
 	clusterContinues: func(b Blocker) string {
-		return b.unapproved("EtcdCluster " + b.Cause + " continues an earlier cluster, in which this restore may have run")
+		return b.unapproved("EtcdCluster " + b.Cause + " continues an earlier cluster, " +
+			"in which this restore may have run")
 	},
 	stillUnapproved: cause,
 
@@ -102,6 +103,12 @@ var blockerMessages = map[BlockerReason]func(Blocker) string{
 		"another EtcdRestore with spec.safetyBackup Skip, which still keeps the previous data until it is confirmed"),
 	preflightFailed: func(b Blocker) string {
 		return "Not stopping the members: " + b.Cause + ". " + state.PreflightOverride
+	},
+	previousDataGone: func(b Blocker) string {
+		return "the volumes of " + b.members() + " were empty or deleted, so the previous data is gone"
+	},
+	previousQuorumGone: func(b Blocker) string {
+		return "the previous data of " + b.members() + " is gone, and the other members are no quorum"
 	},
 	stepRejected: cause,
 }

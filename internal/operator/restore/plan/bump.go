@@ -53,7 +53,7 @@ func (o Observation) excludeUnfrozen(d *Decision) {
 	d.Report.EarlierRevision = 0
 	d.Report.UnfrozenMembers = nil
 	o.Recorded.EarlierRevision = 0
-	o.beginRollBack(d, r.Verdict) // Without a frozen revision, it changes nothing in the previous data.
+	o.rollBack(d, r.Verdict) // Without a frozen revision, it changes nothing in the previous data.
 }
 
 // rollBackRevision is the revision that the earlier data is raised to when the cluster is given it back; 0 if it stays as it was. It can be

@@ -27,12 +27,7 @@ func (o Observation) start(d *Decision) {
 	d.add(o.removals(Fill)...)
 	switch {
 	case o.Cluster.ClusterID != o.Recorded.ClusterID || !o.Cluster.Available:
-		cause := cmp.Or(isNotPaused(o).Message(), o.Cluster.Message)
-		waits := join(": ", "Waiting for the cluster to be available", cause)
-		if !o.hadNoData() && o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt)) >= idleLimit {
-			waits += "; to return to the previous data, set spec.completion to RollBack"
-		}
-		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, waits)
+		o.awaitAvailability(d)
 		return
 	case o.canLose(o.lostWhileStarting()):
 		o.recordLost(d, o.lostWhileStarting())
@@ -45,6 +40,28 @@ func (o Observation) start(d *Decision) {
 	d.Report.AvailableAt = reporting.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
 	d.RequeueAfter = immediately
+}
+
+// awaitAvailability waits for the members. Without previous data, only a confirmation makes way for another restore.
+func (o Observation) awaitAvailability(d *Decision) {
+	cause := cmp.Or(isNotPaused(o).Message(), o.Cluster.Message)
+	message := join(": ", "Waiting for the cluster to be available", cause)
+	waited := o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt))
+	hopeless := o.Cluster.QuorumLost || o.Cluster.Paused
+	blocked := waited >= idleLimit || (hopeless && waited >= BlockedAfter)
+	switch noRollback := o.Recorded.NoRollback; {
+	case noRollback != "" && o.Completion == ConfirmNow && !o.agentsRemain(Fill):
+		d.Report.NotCompared = "the cluster was not available"
+		message = "Confirmed without verification: " + d.Report.NotCompared
+		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, message)
+	case !blocked || o.hadNoData():
+		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, message)
+	case noRollback != "":
+		o.askUser(d, v1alpha1.ReasonRestoreBlocked, message+"; "+noRollback+". To end this restore, ")
+	default:
+		message += "; to return to the previous data, run " + o.Namespace.RollBackRestore(o.Name)
+		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoreBlocked, message)
+	}
 }
 
 // compare has an agent compare what the cluster serves with what its volumes were filled with. If the data differs, that is the verdict,
@@ -100,7 +117,7 @@ func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 	why := cmp.Or(o.Recorded.NotCompared, agent.Message)
 	d.Report.NotCompared = reporting.Brief(why)
 	switch c := o.Cluster; {
-	case o.Completion == Manual:
+	case o.Completion == Manual, o.Completion == RollBackNow:
 		o.askUser(d, v1alpha1.ReasonRestoreBlocked, late+why+"; check the data, then ")
 	case !c.Available || c.DataDiffers || c.ClusterID != o.Recorded.ClusterID:
 		why += "; waiting for all members to agree: " + c.Message
@@ -130,6 +147,9 @@ func (o Observation) differs(d *Decision) {
 			d.Actions, d.RequeueAfter = append(d.Actions, StopCluster{}), stepInterval
 		}
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoreFailed, d.Report.judged("all members are stopped. To restore the volumes again, set spec.completion to RollBack or delete this object. To keep the data, set it to Confirm"))
+	case o.Recorded.NoRollback != "":
+		message := "it cannot be rolled back, because " + o.Recorded.NoRollback + ". To keep the data, "
+		o.askUser(d, v1alpha1.ReasonRestoreFailed, d.Report.judged(message))
 	case o.Completion == Automatic:
 		o.rollBack(d, d.Report.Verdict)
 	default:

@@ -9,19 +9,33 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
-// awaitCompletion waits until the earlier data of the cluster may be deleted.
+// awaitCompletion waits until the previous data of the cluster may be deleted.
 func (o Observation) awaitCompletion(d *Decision) {
-	if o.Completion == Manual {
-		o.keepNotes(d)
-		kept := "; the previous data is kept"
-		if len(o.Recorded.LeftBehind) > 0 {
-			kept += ", and no member will be added"
-		}
-		o.askUser(d, v1alpha1.ReasonRestored, o.content()+kept+": ")
+	if o.Completion != Manual && o.Completion != RollBackNow {
+		message := o.content() + "; the previous data is deleted"
+		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, message)
+		d.RequeueAfter = immediately
 		return
 	}
-	o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, o.content()+"; the previous data is deleted")
-	d.RequeueAfter = immediately
+	o.keepNotes(d)
+	kept := "; the previous data is kept"
+	if o.Recorded.NoRollback != "" {
+		kept = "; it cannot be rolled back, because " + o.Recorded.NoRollback
+	}
+	if len(o.Recorded.LeftBehind) > 0 {
+		kept += ", and no member will be added"
+	}
+	reason := v1alpha1.ReasonRestored
+	if o.Completion == RollBackNow {
+		reason = v1alpha1.ReasonRestoreBlocked
+		if previousDataRemains(o).Reason == previousQuorumGone {
+			kept += ". To roll back regardless, list the members without it in spec.leaveBehind"
+		}
+	}
+	if o.Recorded.NoRollback != "" {
+		kept += ". To keep the restored data"
+	}
+	o.askUser(d, reason, o.content()+kept+": ")
 }
 
 // confirm has agents delete the earlier data of the cluster. That only frees space, whereas the pinned spec keeps the cluster from growing back

@@ -22,6 +22,7 @@ func Decide(o Observation) Decision {
 		return AwaitApproval(blocker, o.Recorded, o.Generation, o.Now)
 	}
 	o.Recorded.correctTimes(o.Now)
+	o.Recorded.NoRollback = o.noRollback()
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	o.decide(d)
@@ -50,7 +51,7 @@ func (o Observation) reportDeletion(d *Decision) {
 	c := d.Report.Condition()
 	c.Message = "The deletion waits, because the restored data is in use. " + c.Message
 	if !d.hasCommands {
-		c.Message += "; to decide now, " + confirmOrRollBack(o.Namespace, o.Name)
+		c.Message += "; to decide now, " + o.choices()
 	}
 	d.Report.Conditions = reporting.WithCondition(d.Report.Conditions, c)
 }
@@ -59,7 +60,7 @@ func (o Observation) deletionWaits() bool { return o.Deleting && o.hasBegun() &&
 
 // askUser reports a message that ends with the commands that confirm the restore and roll it back.
 func (o Observation) askUser(d *Decision, reason reporting.Reason, message string) {
-	o.report(d, o.Recorded.Phase, reason, message+confirmOrRollBack(o.Namespace, o.Name))
+	o.report(d, o.Recorded.Phase, reason, message+o.choices())
 	d.hasCommands = true
 }
 
@@ -95,7 +96,7 @@ func (o Observation) decide(d *Decision) {
 	case o.clusterReplaced() && phase != v1alpha1.RestorePhasePending:
 		// The restore has done nothing to this one: there is nothing to go on with, nor to roll back.
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, "The EtcdCluster was recreated: create another EtcdRestore for it")
-	case o.hasBegun() && o.rollbackRequested():
+	case o.hasBegun() && o.rollbackRequested() && !o.refusesRollBack():
 		why := "spec.completion is RollBack"
 		if o.Deleting {
 			why = "the EtcdRestore is being deleted"

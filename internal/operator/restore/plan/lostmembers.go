@@ -46,6 +46,9 @@ func (o Observation) keepsMajority(members []string, learners int, lost []string
 	voters := -learners
 	for _, member := range members {
 		gone := o.isLost(member) || o.isUnreachable(member) || o.Places[member].Doomed || o.Claims[member].Missing
+		if o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack && !o.Recorded.EarlierQuorumLost {
+			gone = gone || slices.Contains(o.Recorded.WithoutPreviousData, member)
+		}
 		if !gone && !slices.Contains(lost, member) && !slices.Contains(o.Recorded.LeftBehind, member) {
 			voters++
 		}

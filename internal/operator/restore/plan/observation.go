@@ -209,8 +209,8 @@ type Safety struct {
 
 // Claim is the state of a member's claims.
 type Claim struct {
-	// Missing is whether one of them does not exist, or in a roll-back was made since the restore, so that it has nothing to be brought back. Terminating is
-	// whether one is being deleted.
+	// Missing is whether one of them does not exist, or was recreated after the members had started.
+	// Terminating is whether one is being deleted.
 	Missing, Terminating bool
 	// Unbound reports whether one of them has no volume yet.
 	Unbound bool

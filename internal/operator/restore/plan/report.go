@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -43,21 +44,17 @@ func Begun(phase v1alpha1.RestorePhase) bool {
 func NotOver(restore *v1alpha1.EtcdRestore) string {
 	name, cluster, phase := restore.Name, restore.Spec.ClusterRef.Name, restore.Status.Phase
 	var todo string
-	switch phase {
-	case v1alpha1.RestorePhaseRestored:
-		todo = confirmOrRollBack(kubectl.Namespace(restore.Namespace), name)
-	case v1alpha1.RestorePhaseStarting, v1alpha1.RestorePhaseComparing:
+	switch {
+	case phase == v1alpha1.RestorePhaseRestored, restore.Status.NoRollback != "":
+		todo = lifecycle.RestoreChoices(restore)
+	case phase == v1alpha1.RestorePhaseStarting, phase == v1alpha1.RestorePhaseComparing:
 		todo = "wait for it, or run " + kubectl.Namespace(restore.Namespace).RollBackRestore(name)
-	case v1alpha1.RestorePhaseConfirming, v1alpha1.RestorePhaseRollingBack:
+	case phase == v1alpha1.RestorePhaseConfirming, phase == v1alpha1.RestorePhaseRollingBack:
 		todo = "wait for it" // Its deletion waits for the same.
 	default:
 		todo = "wait for it, or delete it"
 	}
 	return fmt.Sprintf("EtcdRestore %s of EtcdCluster %s is in progress (%s): %s", name, cluster, cmp.Or(phase, v1alpha1.RestorePhasePending), todo)
-}
-
-func confirmOrRollBack(namespace kubectl.Namespace, restore string) string {
-	return "run " + namespace.ConfirmRestore(restore) + ", or " + namespace.RollBackRestore(restore)
 }
 
 // join joins the parts of a message that are not empty.

@@ -6,17 +6,10 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
-
-// rollBack starts to return the cluster to its previous data. Why becomes the verdict.
-func (o Observation) rollBack(d *Decision, why string) {
-	if o.Recorded.SafetyBackup != "" {
-		d.Report.Loss = "" // The writes after the safety backup return.
-	}
-	o.beginRollBack(d, why)
-}
 
 // continueRollBack takes the next step of a rollback.
 func (o Observation) continueRollBack(d *Decision) {
@@ -30,10 +23,9 @@ func (o Observation) continueRollBack(d *Decision) {
 	case o.hadNoData():
 		o.awaitFirstData(d)
 	case c.Restored == o.Recorded.EarlierClusterID && c.StoppedFor != o.Name && !o.holdsOther():
-		d.Report.CompletedAt = reporting.TimeTo(o.Now)
-		message := "rolled back to the previous data" + o.writtenSince() + o.Recorded.expiredLeases() + o.notRaised() +
-			o.revivedLeases() + o.lostNote()
-		o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, o.Recorded.judged(message))
+		o.finishRollBack(d)
+	case o.runsRestored() && c.Available && !previousDataRemains(o).IsZero():
+		o.cancelRollBack(d)
 	case !o.untouched() && o.canLose(o.lostWhileRollingBack()):
 		o.recordLost(d, o.lostWhileRollingBack())
 	case o.runsRestored() && missed != "":
@@ -49,6 +41,26 @@ func (o Observation) continueRollBack(d *Decision) {
 		d.add(o.removals(Bind)...)
 		o.stopForRollBack(d)
 	}
+}
+
+func (o Observation) finishRollBack(d *Decision) {
+	r := o.Recorded
+	d.Report.CompletedAt = reporting.TimeTo(o.Now)
+	if gone := previousDataRemains(o); !gone.IsZero() && !r.EarlierQuorumLost {
+		message := "the rollback failed, because " + gone.Message() + o.writtenSince()
+		if r.SafetyBackup != "" {
+			cluster := kubectl.Cluster(string(o.Namespace), o.Cluster.Name)
+			message += ". To restore the safety backup, run " + cluster.RestoreBackup(r.SafetyBackup)
+		}
+		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, r.judged(message))
+		return
+	}
+	if r.SafetyBackup != "" {
+		d.Report.Loss = "" // The writes after the safety backup have returned.
+	}
+	message := "rolled back to the previous data" + o.writtenSince() + r.expiredLeases() + o.notRaised() +
+		o.revivedLeases() + o.lostNote()
+	o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, r.judged(message))
 }
 
 // stopForRollBack stops the members if their volumes have changed, and then rolls those back.
@@ -115,6 +127,7 @@ func (o Observation) rollBackVolumes(d *Decision) {
 				d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
 			}
 		}
+		d.Report.WithoutPreviousData = o.withoutPreviousData()
 		d.resume(o.resumeActions(o.Recorded.EarlierClusterID))
 		o.reportRollBack(d, "starting the members with the previous data")
 	}
@@ -140,12 +153,13 @@ func (o Observation) writtenSince() string {
 	return fmt.Sprintf("; writes after %s are lost", moment(reporting.TimeOf(o.Recorded.StoppedAt)))
 }
 
-// beginRollBack records why the cluster is given back its earlier data.
-func (o Observation) beginRollBack(d *Decision, why string) {
+// rollBack starts to return the cluster to its previous data. Why becomes the verdict.
+func (o Observation) rollBack(d *Decision, why string) {
 	d.Actions, d.RequeueAfter = nil, stepInterval
 	d.Report.Verdict, d.Report.RaisedTo = why, o.rollBackRevision()
 	d.Report.RaftIndex, d.Report.AuthRevision = o.rollBackIndex(), o.rollBackAuthRevision()
 	d.Report.LeasesExpiredAt, d.Report.ExpiredLeases = nil, 0
+	d.Report.NoRollback = ""
 	o.recordRollBackLeaseTime(&d.Report)
 	next := "rolling back"
 	if o.hadNoData() {

@@ -40,7 +40,7 @@ func TestRollBackAtEveryStep(t *testing.T) {
 // awaitsDecision checks that a deleted EtcdRestore leaves the restored data in place, and names both commands.
 func (w *world) awaitsDecision() {
 	w.Helper()
-	w.ends(v1alpha1.RestorePhaseRestored, after, "The deletion waits", confirmOrRollBack(w.Namespace, w.Name))
+	w.ends(v1alpha1.RestorePhaseRestored, after, "The deletion waits", w.choices())
 	if stalled := reporting.FindCondition(w.Recorded.Conditions, v1alpha1.ConditionStalled); w.gone || !w.running || stalled.Type == "" {
 		w.Errorf("the EtcdRestore is gone: %t, members run: %t, conditions: %+v", w.gone, w.running, w.Recorded.Conditions)
 	}

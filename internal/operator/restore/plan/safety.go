@@ -18,7 +18,8 @@ func (o Observation) backUp(d *Decision) {
 		d.Report.SafetyBackup = s.Name
 		d.Actions = append(d.Actions, BackUp{})
 	case s.Failed:
-		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("No data was changed: the safety backup %s failed: %s", s.Name, s.Message))
+		message := fmt.Sprintf("No data was changed: the safety backup %s failed: %s", s.Name, s.Message)
+		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, message)
 	case s.Complete:
 		d.Events = append(d.Events, s.event())
 		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
@@ -28,7 +29,8 @@ func (o Observation) backUp(d *Decision) {
 		if s.Waits {
 			reason = v1alpha1.ReasonWaiting
 		}
-		o.report(d, v1alpha1.RestorePhaseBackingUp, reason, fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message))
+		message := fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message)
+		o.report(d, v1alpha1.RestorePhaseBackingUp, reason, message)
 	}
 }
 
@@ -39,7 +41,8 @@ func (s Safety) event() reporting.Event {
 		store = "the store of the restored backup, because the cluster has none"
 	}
 	return reporting.Event{Reason: v1alpha1.ReasonRestoring, Message: fmt.Sprintf(
-		"Took the safety backup %s in %s. It stays there even if you delete its EtcdBackup; see %s", s.Name, store, kubectl.Help("backups delete"))}
+		"Took the safety backup %s in %s. It stays there even if you delete its EtcdBackup; see %s",
+		s.Name, store, kubectl.Help("backups delete"))}
 }
 
 // unsaved describes the writes between the safety backup and the stop at a revision, which is 0 if it is unknown.
@@ -48,9 +51,11 @@ func (s Safety) unsaved(stopped int64) string {
 	case s.Revision == 0, s.Foreign, s.Archived, stopped > 0 && stopped <= s.Revision:
 		return ""
 	case stopped == 0:
-		return fmt.Sprintf("any writes after revision %d of the previous data are not in the safety backup %s", s.Revision, s.Name)
+		return fmt.Sprintf("any writes after revision %d of the previous data are not in the safety backup %s",
+			s.Revision, s.Name)
 	}
-	return fmt.Sprintf("revisions %d to %d of the previous data were written after the safety backup %s, and are in no backup", s.Revision+1, stopped, s.Name)
+	return fmt.Sprintf("revisions %d to %d of the previous data were written after the safety backup %s, "+
+		"and are in no backup", s.Revision+1, stopped, s.Name)
 }
 
 // awaitsDiscardedBackup reports whether a rollback waits for the backup of the writes that it is about to discard. If

@@ -45,6 +45,7 @@ func (o Observation) stopCluster(d *Decision) {
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: o.Survivor == nil && !o.ByItself}) // Those two start only without a quorum.
 	d.Report.StoppedAt, d.Report.EarlierAuthRevision = reporting.TimeTo(o.Now), c.Auth.Revision
+	d.Report.EarlierQuorumLost = c.QuorumLost
 	o.recordCluster(&d.Report)
 	o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, o.awaitedStop())
 }

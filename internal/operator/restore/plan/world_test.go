@@ -166,15 +166,24 @@ func (w *world) settleCluster() {
 		c.Serves, c.Available, c.QuorumLost = false, false, true
 		return
 	}
+	empty := func(member string) bool { return w.volumes[member] == "" && !w.Claims[member].LeftBehind }
+	if len(slices.DeleteFunc(slices.Clone(c.Members), empty)) < state.Quorum(len(c.Members)) {
+		c.Serves, c.Available, c.QuorumLost = false, false, true
+		return
+	}
 	c.QuorumLost = false
 	if c.Restored != "" {
 		c.ClusterID = c.Restored
 	}
 	w.serve()
-	if _, aside := w.aside[w.Cluster.Members[0]]; aside && c.PinnedFor != w.Name && w.Recorded.Phase != v1alpha1.RestorePhaseCompleted {
+	aside := w.aside[w.Cluster.Members[0]] != ""
+	if aside && c.PinnedFor != w.Name && w.Recorded.Phase != v1alpha1.RestorePhaseCompleted {
 		w.Errorf("what the restore rests on is carried out in %s", w.Recorded.Phase)
 	}
 	for member, data := range w.volumes {
+		if data == "" && slices.Contains(w.Recorded.WithoutPreviousData, member) {
+			continue // It does not start, and the cluster replaces it.
+		}
 		if _, lags := w.lagging[member]; lags && data == before && w.served() && w.Recorded.RaisedTo > 0 {
 			w.Errorf("%s runs on its lagging data beside members whose revision was bumped", member)
 		}
@@ -335,6 +344,7 @@ func (w *world) work() {
 			}
 			agent.Filled = &task.Filled{ClusterID: after, Content: task.Content{Revision: filled, Keys: 7, Digest: "d"}, AuthDisabled: w.protected}
 			agent.Filled.Time = w.backedUp
+			agent.Filled.NoPreviousData = w.aside[member] == ""
 			if w.Recorded.LeasesExpiredAt != nil {
 				agent.Filled.ExpiredLeases = w.expiring
 			}
@@ -355,6 +365,9 @@ func (w *world) work() {
 				w.volumes[member] = old
 				delete(w.aside, member)
 				w.revision = max(w.set, w.Recorded.RaisedTo)
+			}
+			if w.volumes[member] == "" {
+				agent.Filled = &task.Filled{NoPreviousData: true}
 			}
 		case Confirm:
 			delete(w.aside, member)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/backups"
 )
@@ -37,6 +38,9 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 				return fmt.Errorf("%w; list the restores with %s", err, kubectl.Namespace(k.Namespace).List(kubectl.Restores))
 			}
 			name, before := "etcdrestore/"+restore.Name, restore.DeepCopy()
+			if err := checkRollback(restore, completion); err != nil {
+				return err
+			}
 			// A restore of keys can still be undone after it has ended.
 			if now := stepOfCompletion(restore, phase); now.Failed && (restore.Spec.Keys == nil || completion != v1alpha1.CompleteByRollBack) {
 				return fmt.Errorf("%s has already ended: %s", name, now.Doing)
@@ -84,11 +88,22 @@ func completionCommand(access *cli.Access, verb, short string, completion v1alph
 	return cli.WithResult(command, "the EtcdRestore, or the changes in a dry run of keys or objects")
 }
 
+// checkRollback refuses a rollback that the operator would not start.
+func checkRollback(restore *v1alpha1.EtcdRestore, completion v1alpha1.RestoreCompletion) error {
+	if completion != v1alpha1.CompleteByRollBack || restore.Status.NoRollback == "" {
+		return nil
+	}
+	return fmt.Errorf("etcdrestore/%s cannot be rolled back, because %s. To keep the restored data, %s",
+		restore.Name, restore.Status.NoRollback, lifecycle.RestoreChoices(restore))
+}
+
 // stepOfCompletion describes a restore that should end in a phase.
 func stepOfCompletion(restore *v1alpha1.EtcdRestore, wanted v1alpha1.RestorePhase) cli.Step {
 	phase := restore.Status.Phase
 	ended := phase.Finished()
 	complete := cli.Condition(restore.Status.Conditions, v1alpha1.ConditionComplete)
 	undoFailed := restore.Spec.Keys != nil && complete.Reason == v1alpha1.ReasonRestoreFailed
-	return cli.Step{Doing: backups.DescribePhase(phase, complete.Message), Done: ended, Failed: ended && phase != wanted || undoFailed}
+	refused := wanted == v1alpha1.RestorePhaseRolledBack && restore.Status.NoRollback != ""
+	failed := (ended && phase != wanted) || undoFailed || refused
+	return cli.Step{Doing: backups.DescribePhase(phase, complete.Message), Done: ended, Failed: failed}
 }

@@ -154,7 +154,9 @@ func createRestore(ctx context.Context, k *cli.Client, restore *v1alpha1.EtcdRes
 	if flags.wait {
 		err = k.Follow(ctx, restore, "etcdrestore/"+restore.Name, flags.timeout, out, func() cli.Step { return StepOfRestore(restore) })
 	}
-	if err == nil && flags.manual {
+	if err == nil && flags.manual && restore.Status.NoRollback != "" {
+		fmt.Fprintf(out, "Check the data, then %s\n", lifecycle.RestoreChoices(restore))
+	} else if err == nil && flags.manual {
 		namespace := kubectl.Namespace(restore.Namespace)
 		fmt.Fprintf(out, "Check the data, then keep it or return to the previous data:\n  %s\n  %s\n",
 			namespace.ConfirmRestore(restore.Name), namespace.RollBackRestore(restore.Name))
