@@ -266,8 +266,8 @@ type EtcdRestoreStatus struct {
 	Progress *RestoreProgress `json:"progress,omitempty"`
 
 	// ProgressedAt is when progress was last recorded. If restoring the volumes stalls for too long, the restore is rolled back. In
-	// Starting, Confirming and RollingBack, it is the start of the phase. In BackingUp and Stopping, it is when the restore became
-	// blocked.
+	// Starting and Confirming, it is the start of the phase, and in RollingBack also when the members had stopped. In
+	// BackingUp and Stopping, it is when the restore became blocked.
 	// +optional
 	ProgressedAt *metav1.Time `json:"progressedAt,omitempty"`
 

@@ -280,7 +280,7 @@ const (
 	ReasonRestoreInFlight = "RestoreInFlight"
 	// The restore of this cluster is blocked. The message has the cause.
 	//
-	// On an EtcdRestore: An agent or a member could not start, the API server rejects a request, or a rollback is stuck. See
+	// On an EtcdRestore: The restore has made no progress for a minute, or the API server rejects a request. See
 	// docs/troubleshooting.md#a-restore-does-not-finish.
 	ReasonRestoreBlocked = "RestoreBlocked"
 	// The restore of this cluster failed. The message has the cause.

@@ -5,7 +5,7 @@
 package v1alpha1
 
 import (
-	"k8s.io/api/core/v1"
+	v1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 )
@@ -1687,6 +1687,11 @@ func (in *EtcdRestoreStatus) DeepCopyInto(out *EtcdRestoreStatus) {
 	}
 	if in.LostMembers != nil {
 		in, out := &in.LostMembers, &out.LostMembers
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
+	if in.WithoutPreviousData != nil {
+		in, out := &in.WithoutPreviousData, &out.WithoutPreviousData
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}

@@ -219,7 +219,9 @@ func (a Agent) withRestoreSource(ctx context.Context, s objectstore.Store, t tas
 	damaged := map[string]error{}
 	for {
 		from := &restoreSource{store: &metered{Store: s}, identities: identities}
+		located := a.serveProgress(ctx, func() task.Progress { return task.Progress{Locating: true} })
 		from.base, from.since, err = base(ctx, s, t, damaged)
+		located()
 		if err != nil {
 			return classifyError(err)
 		}

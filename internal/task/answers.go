@@ -14,6 +14,8 @@ type Progress struct {
 	// Read is how many bytes were read from the store, of Total. A restore of keys and its rollback count keys instead.
 	Read  int64 `json:"read"`
 	Total int64 `json:"total"`
+	// Locating reports that the agent has not found its data in the store yet.
+	Locating bool `json:"locating,omitempty"`
 }
 
 // ArchivedPath is where an archiver tells what is [Archived].

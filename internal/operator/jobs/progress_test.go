@@ -76,7 +76,8 @@ func TestProgressIsAskedFor(t *testing.T) {
 	go func() { _ = server.Serve(listener) }()
 	defer func() { _ = server.Close() }()
 	for answer, want := range map[string]string{
-		`{"read":3,"total":7}`:  "{3 7} <nil>",
+		`{"read":3,"total":7}`:  "{3 7 false} <nil>",
+		`{"locating":true}`:     "{0 0 true} <nil>",
 		`{"read":8,"total":7}`:  "invalid progress of 8 of 7 bytes",
 		`{"read":-1,"total":7}`: "invalid progress of -1 of 7 bytes",
 		"404 page not found":    "querying the agent at " + address,

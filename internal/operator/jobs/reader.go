@@ -57,6 +57,7 @@ func Read(ctx context.Context, r *kube.Reader, name client.ObjectKey, owner type
 		// Only whether it goes is of interest.
 		return reporting.Job{Namespace: name.Namespace, Name: name.Name, UID: seen.UID, Exists: true, Terminating: true, LostOn: lostOn(pods.Items, r.Now())}, nil
 	}
+	seen.Failures = int(live.Status.Failed)
 	readPods(&seen, pods.Items)
 	seen.LostOn = lostOn(pods.Items, r.Now())
 	if !seen.Ended && !slices.ContainsFunc(pods.Items, isActive) {

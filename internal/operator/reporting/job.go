@@ -33,6 +33,8 @@ type Job struct {
 	// Running reports whether the agent's container runs. Node and Address are those of the active pod.
 	Running       bool
 	Node, Address string
+	// Failures counts its pods that have failed.
+	Failures int
 	// Evictions counts how often the kubelet has evicted its pod.
 	Evictions int
 	// LostOn is the unreachable node of a pod that should have ended long ago.

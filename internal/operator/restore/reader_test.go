@@ -401,7 +401,8 @@ func TestAClaimThatWasMadeSinceTheRestore(t *testing.T) {
 		{v1alpha1.RestorePhaseRollingBack, "c2", "c2", "c2", state.Unsettled, false},
 		{v1alpha1.RestorePhaseRollingBack, "", "c1", "c1", "", false},   // No member has run since, so that it may have the earlier data,
 		{v1alpha1.RestorePhaseRollingBack, "c2", "c1", "c1", "", false}, // or the restored data, with which its member must not start.
-		{v1alpha1.RestorePhaseRestored, "c2", "c2", "c2", "", false},
+		{v1alpha1.RestorePhaseRestored, "c2", "c2", "c2", "", true},
+		{v1alpha1.RestorePhaseRestored, "c2", "c2", "c2", "c2", false},
 	} {
 		claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: naming.ClaimName(naming.DataVolume, "demo-0")}}
 		claim.Annotations = map[string]string{naming.AnnotationClusterID: c.marked}

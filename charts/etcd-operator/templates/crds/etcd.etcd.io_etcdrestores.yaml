@@ -748,6 +748,10 @@ spec:
                   had when it stopped.
                 format: int32
                 type: integer
+              earlierQuorumLost:
+                description: EarlierQuorumLost reports that the cluster had no quorum
+                  when it stopped.
+                type: boolean
               earlierRevision:
                 description: EarlierRevision is the revision at which the previous
                   data was frozen. Without it, a rollback cannot bump the revision.
@@ -871,6 +875,11 @@ spec:
                   all others were excluded.
                 maxLength: 63
                 type: string
+              noRollback:
+                description: NoRollback is why the restore cannot be rolled back,
+                  if its previous data is gone.
+                maxLength: 4096
+                type: string
               noSurvivor:
                 description: NoSurvivor reports that no reachable member has usable
                   data, so that only a backup can be restored.
@@ -935,8 +944,8 @@ spec:
               progressedAt:
                 description: |-
                   ProgressedAt is when progress was last recorded. If restoring the volumes stalls for too long, the restore is rolled back. In
-                  Starting, Confirming and RollingBack, it is the start of the phase. In BackingUp and Stopping, it is when the restore became
-                  blocked.
+                  Starting and Confirming, it is the start of the phase, and in RollingBack also when the members had stopped. In
+                  BackingUp and Stopping, it is when the restore became blocked.
                 format: date-time
                 type: string
               raftIndex:
@@ -1026,6 +1035,15 @@ spec:
                   restored data differs from the backup.
                 maxLength: 32768
                 type: string
+              withoutPreviousData:
+                description: WithoutPreviousData lists the members whose volumes were
+                  empty or were lost during the restore.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

@@ -55,11 +55,10 @@ func (o Observation) reportBinding(d *Decision, message string) {
 		o.rollBack(d, o.notFilled(message))
 		return
 	}
-	reason := o.restoring(Bind)
-	if reason != v1alpha1.ReasonRestoreBlocked {
+	if !o.agentsAreStuck(Bind) {
 		d.RequeueAfter = stepInterval // PVCs are not watched.
 	}
-	o.report(d, v1alpha1.RestorePhaseFilling, reason, message)
+	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, message)
 }
 
 // bindAgents plans the missing Bind agents, and returns what keeps agents from running. Members that have volumes come

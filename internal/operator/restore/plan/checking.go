@@ -58,7 +58,7 @@ func (o Observation) check(d *Decision) {
 			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod; another agent finds it out again.
 			lacks = append(lacks, "restarting the agent")
 		default:
-			lacks = append(lacks, agent.Message)
+			lacks = append(lacks, agentState(agent))
 		}
 	}
 	if len(lacks) == 0 {
@@ -72,7 +72,7 @@ func (o Observation) check(d *Decision) {
 	}
 	slices.Sort(lacks)
 	message := join(": ", "Checking the data to restore"+o.estimate(), join("; ", slices.Compact(lacks)...))
-	o.report(d, v1alpha1.RestorePhaseChecking, o.restoring(Check), message+o.adviceIfUnread())
+	o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, message+o.adviceIfUnread())
 }
 
 // checkedTime returns the earliest time of the data that a Check agent has reported, or nil.

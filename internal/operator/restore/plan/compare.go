@@ -15,55 +15,6 @@ const etcdCompares = 3 * time.Minute
 
 const verifying = "The cluster is available; verifying the restored data"
 
-// start lets the members run, and waits until they serve.
-func (o Observation) start(d *Decision) {
-	if actions := o.resumeActions(o.Recorded.ClusterID); len(actions) > 0 {
-		d.resume(actions)
-		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
-		return
-	}
-	d.RequeueAfter = waitingInterval
-	// The Jobs hold the volumes. None may be left when the restore is confirmed: one that lost its pod would fill a volume once more.
-	d.add(o.removals(Fill)...)
-	switch {
-	case o.Cluster.ClusterID != o.Recorded.ClusterID || !o.Cluster.Available:
-		o.awaitAvailability(d)
-		return
-	case o.canLose(o.lostWhileStarting()):
-		o.recordLost(d, o.lostWhileStarting())
-		return
-	case o.agentsRemain(Fill):
-		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the restore agents to exit")
-		d.RequeueAfter = stepInterval
-		return
-	}
-	d.Report.AvailableAt = reporting.TimeTo(o.Now)
-	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
-	d.RequeueAfter = immediately
-}
-
-// awaitAvailability waits for the members. Without previous data, only a confirmation makes way for another restore.
-func (o Observation) awaitAvailability(d *Decision) {
-	cause := cmp.Or(isNotPaused(o).Message(), o.Cluster.Message)
-	message := join(": ", "Waiting for the cluster to be available", cause)
-	waited := o.lastsFor(reporting.TimeOf(o.Recorded.ProgressedAt))
-	hopeless := o.Cluster.QuorumLost || o.Cluster.Paused
-	blocked := waited >= idleLimit || (hopeless && waited >= BlockedAfter)
-	switch noRollback := o.Recorded.NoRollback; {
-	case noRollback != "" && o.Completion == ConfirmNow && !o.agentsRemain(Fill):
-		d.Report.NotCompared = "the cluster was not available"
-		message = "Confirmed without verification: " + d.Report.NotCompared
-		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, message)
-	case !blocked || o.hadNoData():
-		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, message)
-	case noRollback != "":
-		o.askUser(d, v1alpha1.ReasonRestoreBlocked, message+"; "+noRollback+". To end this restore, ")
-	default:
-		message += "; to return to the previous data, run " + o.Namespace.RollBackRestore(o.Name)
-		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoreBlocked, message)
-	}
-}
-
 // compare has an agent compare what the cluster serves with what its volumes were filled with. If the data differs, that is the verdict,
 // and stays. A comparison that cannot be made is no verdict, and is tried again, unless the cluster has compacted what is to be compared.
 func (o Observation) compare(d *Decision) {
@@ -82,6 +33,8 @@ func (o Observation) compare(d *Decision) {
 	case o.awaitsVerification(agent):
 		d.RequeueAfter = stepInterval
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the verification of its backup")
+	case o.Completion == ConfirmNow && !agent.Ended && o.comparisonIsStuck():
+		o.confirmUnverified(d, cmp.Or(agent.Message, nameTaken(o.Name, key)))
 	case agent.Foreign:
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonWaiting, nameTaken(o.Name, key))
 	case !agent.Exists:
@@ -95,8 +48,7 @@ func (o Observation) compare(d *Decision) {
 		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
 		o.differs(d)
 	case agent.Ended && o.Completion == ConfirmNow:
-		d.Report.NotCompared = reporting.Brief(agent.Message)
-		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, "Confirmed without verification: "+agent.Message)
+		o.confirmUnverified(d, agent.Message)
 	case agent.Ended && (agent.Failed && agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
 		o.comesTooLate(d, agent)
 	case agent.Ended:
@@ -107,6 +59,11 @@ func (o Observation) compare(d *Decision) {
 	case agent.Message != "":
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying+": "+agent.Message)
 	}
+}
+
+func (o Observation) confirmUnverified(d *Decision, why string) {
+	d.Report.NotCompared = reporting.Brief(why)
+	o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, "Confirmed without verification: "+why)
 }
 
 // comesTooLate decides about a cluster that has compacted what was to be compared: a kube-apiserver has it do so every five minutes, and a large cluster takes

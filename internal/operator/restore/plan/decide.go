@@ -26,12 +26,13 @@ func Decide(o Observation) Decision {
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	o.decide(d)
-	o.reportDeletion(d)
 	o.reportAPIError(d)
 	o.giveUp(d)
 	o.releaseVolumes(d)
 	o.renewAgents(d)
 	o.progress(&d.Report)
+	o.reportStall(d)
+	o.reportDeletion(d)
 	o.setReadiness(&d.Report)
 	if before := o.Recorded.Condition(); before.Reason != d.Report.Condition().Reason || before.Status != d.Report.Condition().Status || o.Recorded.Phase != d.Report.Phase {
 		d.Events = append(d.Events, reporting.Event{

@@ -66,7 +66,9 @@ func (o Observation) fillVolumes(d *Decision) {
 		o.rollBack(d, o.notFilled(strings.Join(lacks, "; ")))
 		return
 	case len(lacks) > 0:
-		o.report(d, v1alpha1.RestorePhaseFilling, o.restoring(Fill), fmt.Sprintf("%d of %d volumes restored%s; %s", len(filled), len(o.Recorded.Members), o.estimate(), strings.Join(lacks, "; ")))
+		message := fmt.Sprintf("%d of %d volumes restored%s", len(filled), len(o.Recorded.Members), o.estimate())
+		message = join("; ", message, strings.Join(slices.Compact(lacks), "; "))
+		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, message)
 		return
 	}
 	if slices.ContainsFunc(filled, func(f task.Filled) bool { return !f.HasSameData(filled[0]) }) {
@@ -142,7 +144,7 @@ func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed 
 		case agent.Ended:
 			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
 		default:
-			lacks = append(lacks, join("; ", "restoring the volume of "+member, agent.Message))
+			lacks = append(lacks, join("; ", "restoring the volume of "+member, agentState(agent)))
 		}
 	}
 	return filled, lacks, failed

@@ -145,16 +145,3 @@ func (o Observation) fillLimit() time.Duration {
 func (o Observation) stalled() bool {
 	return !o.hadNoData() && o.lastsFor(o.idleSince(Fill)) >= o.fillLimit()
 }
-
-// restoring is the reason to report while agents of a kind are waited for: whether a person has to help them.
-func (o Observation) restoring(kind Kind) reporting.Reason {
-	if o.Now.Sub(o.idleSince(kind)) < BlockedAfter {
-		return v1alpha1.ReasonRestoring
-	}
-	for key, agent := range o.Agents {
-		if key.Kind == kind && !agent.Running && (!agent.Ended || agent.Failed) {
-			return v1alpha1.ReasonRestoreBlocked
-		}
-	}
-	return v1alpha1.ReasonRestoring
-}

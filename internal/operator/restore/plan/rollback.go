@@ -78,7 +78,6 @@ func (o Observation) stopForRollBack(d *Decision) {
 		o.block(d, v1alpha1.RestorePhaseRollingBack, passesPreflight(o))
 		o.keepNotes(d)
 	case o.Cluster.StoppedFor == "":
-		d.add(o.Discarded.cancellation()...)
 		d.add(StopCluster{})
 		o.recordRollBackLeaseTime(&d.Report)
 		o.reportRollBack(d, "waiting for all members to stop")
@@ -91,11 +90,7 @@ func (o Observation) stopForRollBack(d *Decision) {
 }
 
 func (o Observation) reportRollBack(d *Decision, message string) {
-	reason := v1alpha1.ReasonRollingBack
-	if o.Cluster.StoppedFor == o.Name && o.rollBackIsLate() {
-		reason = v1alpha1.ReasonRestoreBlocked // No member runs, and the EtcdCluster reports a problem only now.
-	}
-	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
+	o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, o.Recorded.judged(message))
 }
 
 func (o Observation) rollBackIsLate() bool {
@@ -116,6 +111,9 @@ func (o Observation) rollBackVolumes(d *Decision) {
 		o.reportRollBack(d, message)
 	case len(marks) > 0:
 		d.add(marks...)
+		if lastStepSucceeded(o).IsZero() {
+			d.Report.ProgressedAt = reporting.TimeTo(o.Now) // The agents' time starts now.
+		}
 		o.reportRollBack(d, message)
 	case !work.done:
 		d.add(work.actions...)

@@ -114,11 +114,11 @@ func (o Observation) examine(d *Decision) {
 		o.rollBack(d, fmt.Sprintf("the members' data could not be inspected within %s: %s; to continue without them, "+
 			"list them in spec.leaveBehind of another EtcdRestore", limit, o.withAPIError(strings.Join(lacks, "; "))))
 	default:
-		reason, message := o.restoring(Examine), "Finding the member with the most recent WAL: "+strings.Join(lacks, "; ")
-		if reason == v1alpha1.ReasonRestoreBlocked {
+		message := "Finding the member with the most recent WAL: " + strings.Join(lacks, "; ")
+		if o.agentsAreStuck(Examine) {
 			message += "; to continue without a member, list it in spec.leaveBehind"
 		}
-		o.report(d, v1alpha1.RestorePhaseFilling, reason, message)
+		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, message)
 	}
 }
 

@@ -1,6 +1,7 @@
 package restore
 
 import (
+	"strings"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,5 +32,29 @@ func TestRestore_ConfirmAndRollback(t *testing.T) {
 		if k.Get(t.Context(), client.ObjectKeyFromObject(restore), restore) != nil || restore.Spec.Completion != test.want || (err != nil) != test.fails {
 			t.Errorf("%s in phase %s: got %s and %v, want %s", test.arguments, test.phase, restore.Spec.Completion, err, test.want)
 		}
+	}
+}
+
+func TestRollback_IsRefusedWithoutPreviousData(t *testing.T) {
+	restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo"}}
+	restore.Spec = v1alpha1.EtcdRestoreSpec{
+		ClusterRef: v1alpha1.ClusterReference{Name: "demo"},
+		Completion: v1alpha1.CompleteManually,
+	}
+	restore.Status = v1alpha1.EtcdRestoreStatus{
+		Phase:        v1alpha1.RestorePhaseRestored,
+		NoRollback:   "the previous data is gone",
+		SafetyBackup: "undo-safety",
+	}
+	k := plugintest.ClientWith(t, restore)
+	_, err := run(t, k, "restore rollback undo")
+	if err == nil || !strings.Contains(err.Error(), "--backup undo-safety") {
+		t.Errorf("got %v, want a refusal that names the safety backup", err)
+	}
+	if err := k.Get(t.Context(), client.ObjectKeyFromObject(restore), restore); err != nil {
+		t.Fatal(err)
+	}
+	if restore.Spec.Completion != v1alpha1.CompleteManually {
+		t.Errorf("spec.completion is %s", restore.Spec.Completion)
 	}
 }
