@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -183,6 +184,38 @@ func TestEveryRuleHasAMessage(t *testing.T) {
 	}
 	for kind, definition := range definitions(t) {
 		check(kind, definition.Spec.Versions[0].Schema.OpenAPIV3Schema)
+	}
+}
+
+// Kubernetes 1.31 and 1.34 evaluate oldSelf.value() without the schema. A time is then a string, and equals no time.
+// Use optionalOldSelf only in a rule that must also run on creation, and read no time there.
+func TestOptionalOldSelf_IsNeededAndReadsNoTime(t *testing.T) {
+	for kind, definition := range definitions(t) {
+		var rules, times []string
+		var collect func(name string, schema *apiextensionsv1.JSONSchemaProps)
+		collect = func(name string, schema *apiextensionsv1.JSONSchemaProps) {
+			if schema.Format == "date-time" {
+				times = append(times, name)
+			}
+			for _, rule := range schema.XValidations {
+				if ptr.Deref(rule.OptionalOldSelf, false) {
+					rules = append(rules, rule.Rule)
+				}
+			}
+			for name, property := range schema.Properties {
+				collect(name, &property)
+			}
+			if schema.Items != nil {
+				collect(name, schema.Items.Schema)
+			}
+		}
+		collect(kind, definition.Spec.Versions[0].Schema.OpenAPIV3Schema)
+		readsTime := regexp.MustCompile(`[.?](` + strings.Join(times, "|") + `)\b`)
+		for _, rule := range rules {
+			if strings.Contains(rule, "!oldSelf.hasValue()") || readsTime.MatchString(rule) {
+				t.Errorf("%s: remove optionalOldSelf from the rule %s", kind, rule)
+			}
+		}
 	}
 }
 

@@ -5227,9 +5227,8 @@ spec:
             - fieldPath: .bootstrap
               message: 'spec.bootstrap cannot be added: use an EtcdRestore to replace
                 the data, or create another EtcdCluster'
-              optionalOldSelf: true
               reason: FieldValueForbidden
-              rule: '!oldSelf.hasValue()||!has(self.bootstrap)||has(oldSelf.value().bootstrap)'
+              rule: '!has(self.bootstrap)||has(oldSelf.bootstrap)'
             - fieldPath: .backup.initialData
               message: spec.backup.initialData Latest needs spec.storage.medium Disk,
                 not Memory
@@ -5237,9 +5236,8 @@ spec:
             - fieldPath: .bootstrap.mirror
               message: 'spec.bootstrap.mirror cannot return to Follow: clients may
                 have written since the cut-over; create another cluster'
-              optionalOldSelf: true
               reason: FieldValueForbidden
-              rule: '!oldSelf.hasValue()||!has(self.bootstrap)||!has(self.bootstrap.mirror)||!has(oldSelf.value().bootstrap)||!has(oldSelf.value().bootstrap.mirror)||self.bootstrap.mirror==''CutOver''||oldSelf.value().bootstrap.mirror==''Follow'''
+              rule: '!has(self.bootstrap)||!has(self.bootstrap.mirror)||!has(oldSelf.bootstrap)||!has(oldSelf.bootstrap.mirror)||self.bootstrap.mirror==''CutOver''||oldSelf.bootstrap.mirror==''Follow'''
             - fieldPath: .bootstrap.source
               message: spec.bootstrap.source requires spec.backup.store, where its
                 snapshot is stored
@@ -6081,9 +6079,8 @@ spec:
         - fieldPath: .spec.bootstrap
           message: 'spec.bootstrap cannot be changed once the cluster has its data:
             use an EtcdRestore to replace the data'
-          optionalOldSelf: true
           reason: FieldValueForbidden
-          rule: '!oldSelf.hasValue()||!has(self.spec.bootstrap)||!has(self.status)||!has(self.status.clusterID)||!has(oldSelf.value().spec.bootstrap)||has(self.spec.bootstrap.backupRef)==has(oldSelf.value().spec.bootstrap.backupRef)&&(!has(self.spec.bootstrap.backupRef)||self.spec.bootstrap.backupRef==oldSelf.value().spec.bootstrap.backupRef)&&has(self.spec.bootstrap.source)==has(oldSelf.value().spec.bootstrap.source)&&(!has(self.spec.bootstrap.source)||self.spec.bootstrap.source==oldSelf.value().spec.bootstrap.source)&&has(self.spec.bootstrap.revision)==has(oldSelf.value().spec.bootstrap.revision)&&(!has(self.spec.bootstrap.revision)||self.spec.bootstrap.revision==oldSelf.value().spec.bootstrap.revision)&&has(self.spec.bootstrap.pointInTime)==has(oldSelf.value().spec.bootstrap.pointInTime)&&(!has(self.spec.bootstrap.pointInTime)||self.spec.bootstrap.pointInTime==oldSelf.value().spec.bootstrap.pointInTime)&&has(self.spec.bootstrap.latest)==has(oldSelf.value().spec.bootstrap.latest)&&(!has(self.spec.bootstrap.latest)||self.spec.bootstrap.latest==oldSelf.value().spec.bootstrap.latest)&&has(self.spec.bootstrap.mirror)==has(oldSelf.value().spec.bootstrap.mirror)'
+          rule: '!has(self.spec.bootstrap)||!has(self.status)||!has(self.status.clusterID)||!has(oldSelf.spec.bootstrap)||has(self.spec.bootstrap.backupRef)==has(oldSelf.spec.bootstrap.backupRef)&&(!has(self.spec.bootstrap.backupRef)||self.spec.bootstrap.backupRef==oldSelf.spec.bootstrap.backupRef)&&has(self.spec.bootstrap.source)==has(oldSelf.spec.bootstrap.source)&&(!has(self.spec.bootstrap.source)||self.spec.bootstrap.source==oldSelf.spec.bootstrap.source)&&has(self.spec.bootstrap.revision)==has(oldSelf.spec.bootstrap.revision)&&(!has(self.spec.bootstrap.revision)||self.spec.bootstrap.revision==oldSelf.spec.bootstrap.revision)&&has(self.spec.bootstrap.pointInTime)==has(oldSelf.spec.bootstrap.pointInTime)&&(!has(self.spec.bootstrap.pointInTime)||self.spec.bootstrap.pointInTime==oldSelf.spec.bootstrap.pointInTime)&&has(self.spec.bootstrap.latest)==has(oldSelf.spec.bootstrap.latest)&&(!has(self.spec.bootstrap.latest)||self.spec.bootstrap.latest==oldSelf.spec.bootstrap.latest)&&has(self.spec.bootstrap.mirror)==has(oldSelf.spec.bootstrap.mirror)'
         - fieldPath: .spec.security.tls.client.source.secrets
           messageExpression: '''spec.security.tls.client.source.secrets must not name
             %s-server-tls, %s-operator-tls or %s-client-ca: the operator writes Secrets
@@ -6111,10 +6108,9 @@ spec:
         - fieldPath: .spec.bootstrap
           message: spec.bootstrap cannot be removed until the cluster has its data,
             and a mirror has cut over
-          optionalOldSelf: true
           reason: FieldValueForbidden
-          rule: '!oldSelf.hasValue()||has(self.spec.bootstrap)||!has(oldSelf.value().spec.bootstrap)||has(self.status)&&(has(self.status.clusterID)
-            ? !has(oldSelf.value().spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!=''Mirrored''||c.status==''True''):has(self.status.conditions)&&self.status.conditions.exists(c,c.reason==''DataVolumesExist''))'
+          rule: has(self.spec.bootstrap)||!has(oldSelf.spec.bootstrap)||has(self.status)&&(has(self.status.clusterID)
+            ? !has(oldSelf.spec.bootstrap.mirror)||has(self.status.conditions)&&self.status.conditions.all(c,c.type!='Mirrored'||c.status=='True'):has(self.status.conditions)&&self.status.conditions.exists(c,c.reason=='DataVolumesExist'))
 {{- if not .Values.admissionPolicies.install }}
         - fieldPath: .spec.security.auth.rootSecret
           messageExpression: '''the root password is in Secret %s: add "rootSecret:

@@ -1060,15 +1060,13 @@ spec:
         - fieldPath: .spec.completion
           message: 'spec.completion cannot become RollBack: the previous data is being
             deleted; create another EtcdRestore, for example of status.safetyBackup'
-          optionalOldSelf: true
           rule: '!has(self.spec.completion)||self.spec.completion!=''RollBack''||has(self.spec.keys)||!has(self.status)||!has(self.status.phase)||!(self.status.phase
-            in [''Confirming'',''Completed''])||!oldSelf.hasValue()||(has(oldSelf.value().spec.completion)&&oldSelf.value().spec.completion==''RollBack'')'
+            in [''Confirming'',''Completed''])||(has(oldSelf.spec.completion)&&oldSelf.spec.completion==''RollBack'')'
         - fieldPath: .spec.completion
           message: 'spec.completion cannot become Confirm: the restore is being rolled
             back; create another EtcdRestore'
-          optionalOldSelf: true
           rule: '!has(self.spec.completion)||self.spec.completion!=''Confirm''||!has(self.status)||!has(self.status.phase)||!(self.status.phase
-            in [''RollingBack'',''RolledBack''])||!oldSelf.hasValue()||(has(oldSelf.value().spec.completion)&&oldSelf.value().spec.completion==''Confirm'')'
+            in [''RollingBack'',''RolledBack''])||(has(oldSelf.spec.completion)&&oldSelf.spec.completion==''Confirm'')'
     served: true
     storage: true
     subresources:
