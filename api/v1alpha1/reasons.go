@@ -115,6 +115,9 @@ const (
 	ReasonLeaderChanged = "LeaderChanged"
 	// Event only: another operator manages the namespace, so this one ignores the cluster. See docs/reference/deployment.md#several-operators.
 	ReasonLeftToOtherOperator = "LeftToOtherOperator"
+	// Event only: the API server rejects the status of a cluster, backup or restore, so the status is outdated.
+	// The message has the error. See docs/troubleshooting.md#the-status-is-rejected.
+	ReasonStatusRejected = "StatusRejected"
 	// Too few members are healthy. See docs/troubleshooting.md#quorum-is-lost.
 	ReasonQuorumLost = "QuorumLost"
 	// The cluster has a quorum, but no pod is ready, so the client Service has no endpoints. This is normal for a moment during

@@ -22,6 +22,7 @@ var harmless = []string{
 	// The next ones are told of by AlarmRaised, and by an event alone.
 	v1alpha1.ReasonDatabaseFull, v1alpha1.ReasonDefragmentationFailed, v1alpha1.ReasonPasswordEndsInNewline, v1alpha1.ReasonTokensRevoked,
 	v1alpha1.ReasonClientCertificateOutdated, v1alpha1.ReasonLeftToOtherOperator, v1alpha1.ReasonRootPasswordCopied,
+	v1alpha1.ReasonStatusRejected,
 }
 
 // reasons are those of a group of constants in reasons.go.

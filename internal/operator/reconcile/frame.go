@@ -62,6 +62,8 @@ type Frame struct {
 	Reader *kube.Reader
 	Writer *kube.Writer
 	Events events.EventRecorder
+
+	rejections rejectionLimiter
 }
 
 // Reconciler runs a controller for controller-runtime.
@@ -165,6 +167,7 @@ func (r *Frame) applyStatus(ctx context.Context, result *Result) error {
 	applied.SetResourceVersion(object.GetResourceVersion())
 	err = r.Client.Status().Apply(ctx, client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner(writer), client.ForceOwnership)
 	if err != nil {
+		r.reportRejectedStatus(object, err)
 		return fmt.Errorf("writing the status of %s %s/%s: %w", kind, object.GetNamespace(), object.GetName(), err)
 	}
 	object.SetResourceVersion(applied.GetResourceVersion())
