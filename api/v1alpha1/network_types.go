@@ -106,7 +106,7 @@ type LabelRequirement struct {
 
 // IPBlock is a block of addresses.
 //
-// +kubebuilder:validation:XValidation:rule=`!has(self.except) || !isCIDR(self.cidr) || self.except.all(e, !isCIDR(e) || cidr(self.cidr).containsCIDR(e) && cidr(e).prefixLength() > cidr(self.cidr).prefixLength())`,messageExpression=`'except must be blocks within %s, and smaller; not all of %s are'.format([self.cidr, self.except])`,fieldPath=".except"
+// +kubebuilder:validation:XValidation:rule=`!has(self.except) || !isCIDR(self.cidr) || self.except.all(e, !isCIDR(e) || cidr(self.cidr).containsIP(cidr(e).ip()) && cidr(e).prefixLength() > cidr(self.cidr).prefixLength())`,messageExpression=`'except must be blocks within %s, and smaller; not all of %s are'.format([self.cidr, self.except])`,fieldPath=".except"
 type IPBlock struct {
 	// CIDR is the block, e.g. 192.0.2.0/24 or 2001:db8::/32.
 	// +kubebuilder:validation:MinLength=1

@@ -4006,7 +4006,7 @@ spec:
                               - fieldPath: .except
                                 messageExpression: '''except must be blocks within
                                   %s, and smaller; not all of %s are''.format([self.cidr,self.except])'
-                                rule: '!has(self.except)||!isCIDR(self.cidr)||self.except.all(e,!isCIDR(e)||cidr(self.cidr).containsCIDR(e)&&cidr(e).prefixLength()>cidr(self.cidr).prefixLength())'
+                                rule: '!has(self.except)||!isCIDR(self.cidr)||self.except.all(e,!isCIDR(e)||cidr(self.cidr).containsIP(cidr(e).ip())&&cidr(e).prefixLength()>cidr(self.cidr).prefixLength())'
                             namespaceSelector:
                               description: |-
                                 NamespaceSelector selects namespaces by their labels; {} selects all. Every namespace has its name as the label
@@ -4188,7 +4188,7 @@ spec:
                               - fieldPath: .except
                                 messageExpression: '''except must be blocks within
                                   %s, and smaller; not all of %s are''.format([self.cidr,self.except])'
-                                rule: '!has(self.except)||!isCIDR(self.cidr)||self.except.all(e,!isCIDR(e)||cidr(self.cidr).containsCIDR(e)&&cidr(e).prefixLength()>cidr(self.cidr).prefixLength())'
+                                rule: '!has(self.except)||!isCIDR(self.cidr)||self.except.all(e,!isCIDR(e)||cidr(self.cidr).containsIP(cidr(e).ip())&&cidr(e).prefixLength()>cidr(self.cidr).prefixLength())'
                             namespaceSelector:
                               properties:
                                 matchExpressions:
