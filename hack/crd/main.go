@@ -9,6 +9,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"regexp"
 	"strings"
@@ -87,6 +88,9 @@ func editSchema(path string, schema map[string]any) {
 	if schema["pattern"] == looseQuantity {
 		schema["pattern"] = strictQuantity
 	}
+	if schema["format"] == "int32" && strings.Contains(path, ".spec.") {
+		limitToInt32(schema)
+	}
 	for _, item := range list(schema["x-kubernetes-validations"]) {
 		rule := object(item)
 		for _, field := range []string{"rule", "messageExpression"} {
@@ -100,6 +104,17 @@ func editSchema(path string, schema map[string]any) {
 	}
 	editSchema(path+"[]", object(schema["items"]))
 	editSchema(path+"[]", object(schema["additionalProperties"]))
+}
+
+// limitToInt32 adds the bounds that a field lacks, because Kubernetes 1.34 and older do not enforce the format. One
+// object with a larger number would keep the operator from listing all others.
+func limitToInt32(schema map[string]any) {
+	if schema["minimum"] == nil {
+		schema["minimum"] = math.MinInt32
+	}
+	if schema["maximum"] == nil {
+		schema["maximum"] = math.MaxInt32
+	}
 }
 
 func object(value any) map[string]any {
