@@ -464,9 +464,11 @@ func TestOtherKindsAccepted(t *testing.T) {
 			if err := api().Status().Update(t.Context(), stored); err != nil {
 				t.Fatal(err)
 			}
-			if err := tryUpdate(t, stored, fields(t, test.changed)); err != nil {
-				t.Errorf("the change is refused: %v", err)
+			stored.Object["spec"] = fields(t, test.changed)
+			if err := api().Update(t.Context(), stored, client.FieldValidation("Strict")); err != nil {
+				t.Fatalf("the change is refused: %v", err)
 			}
+			requireWritable(t, stored)
 		})
 	}
 }

@@ -35,7 +35,7 @@ func TestAppliedAgain(t *testing.T) {
 	for _, example := range examples {
 		example.SetName(newName())
 		example.SetNamespace("default")
-		for range 3 {
+		for i := range 3 {
 			applied := example.DeepCopy()
 			err := api().Apply(t.Context(), client.ApplyConfigurationFromUnstructured(applied), client.FieldOwner("a-tool"), client.ForceOwnership)
 			if err != nil {
@@ -45,6 +45,9 @@ func TestAppliedAgain(t *testing.T) {
 			if applied.GetGeneration() != 1 {
 				t.Errorf("%s applied again has generation %d:\n%v", example.GetKind(), applied.GetGeneration(), example.Object["spec"])
 				break
+			}
+			if i == 0 {
+				requireWritable(t, applied)
 			}
 		}
 		_ = api().Delete(t.Context(), example)

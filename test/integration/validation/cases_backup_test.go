@@ -111,6 +111,11 @@ var backupRefusals = []refusal{
 	{name: "data at another revision", from: "bootstrap: {backupRef: {name: a}, revision: 7}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}, revision: 8}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "the latest data afterwards", from: "bootstrap: {backupRef: {name: a}}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}, latest: true}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "data at a moment no more", from: "bootstrap: {backupRef: {name: a}, pointInTime: '2026-03-01T10:15:30.500000Z'}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
+	{
+		name: "data at another time", from: "bootstrap: {backupRef: {name: a}, pointInTime: '2026-03-01T10:15:30Z'}",
+		status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: a}, pointInTime: '2026-03-01T10:15:30.000001Z'}",
+		want: []string{"spec.bootstrap cannot be changed once the cluster has its data"},
+	},
 	{name: "other data", from: "bootstrap: {backupRef: {name: a}}", status: "clusterID: c1", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be changed once the cluster has its data"}},
 	{name: "data afterwards", from: "{}", spec: "bootstrap: {backupRef: {name: b}}", want: []string{"spec.bootstrap cannot be added"}},
 	{name: "data taken back", from: "bootstrap: {backupRef: {name: a}}", spec: "{}", want: []string{"spec.bootstrap cannot be removed until the cluster has its data"}},

@@ -133,14 +133,18 @@ func editFlag(t *testing.T, rejection string) string {
 	return "--values=" + path
 }
 
-// validateManifests sends YAML documents to the API server as a dry run, and returns their JSON without quotes.
+// validateManifests sends YAML documents to the API server, keeps none of them, and returns their JSON without quotes.
 func validateManifests(t *testing.T, manifests string) string {
 	t.Helper()
 	var all []byte
 	for document := range strings.SplitSeq(manifests, "---\n") {
 		if object := fields(t, document); len(object) > 0 {
 			text, err := json.Marshal(object)
-			if err := errors.Join(err, tryCreate(t, &unstructured.Unstructured{Object: object})); err != nil {
+			validate := dryRunCreate
+			if object["kind"] == "EtcdCluster" {
+				validate = tryCreate
+			}
+			if err := errors.Join(err, validate(t, &unstructured.Unstructured{Object: object})); err != nil {
 				t.Errorf("%v: %s", err, text)
 			}
 			all = append(all, text...)

@@ -6,6 +6,7 @@ package validation
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -31,18 +33,25 @@ const (
 // server is the API server that all tests of the package share.
 var server *environment.Environment
 
+// kubernetesVersion is not an environment variable, because Go's test cache ignores those that TestMain reads.
+var kubernetesVersion = flag.String("kubernetes", "",
+	"use the API server of this minor version, which hack/test.sh validation installs into build/kubernetes-VERSION")
+
 func TestMain(m *testing.M) {
 	environment.Isolate()
+	flag.Parse()
 	os.Exit(run(m))
 }
 
 func run(m *testing.M) (code int) {
 	ctx, cancel := context.WithTimeout(context.Background(), startLimit)
 	defer cancel()
+	options := environment.Options{CRDs: []string{"config/crd/bases"}, APIServerOnly: true}
+	if *kubernetesVersion != "" {
+		options.APIServer = root + "/build/kubernetes-" + *kubernetesVersion + "/bin/kube-apiserver"
+	}
 	var err error
-	server, err = environment.Start(ctx, environment.Options{
-		CRDs: []string{"config/crd/bases"}, APIServerOnly: true,
-	})
+	server, err = environment.Start(ctx, options)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "start the API server:", err)
 		return 1
@@ -87,24 +96,43 @@ func create(t *testing.T, cluster *unstructured.Unstructured) error {
 	t.Helper()
 	err := api().Create(t.Context(), cluster, client.FieldValidation("Strict"))
 	if err == nil {
+		t.Cleanup(func() { deleteObject(t, cluster) })
 		requireReadable(t, cluster)
-		t.Cleanup(func() {
-			if err := api().Delete(context.Background(), cluster); err != nil {
-				t.Errorf("clean up: %v", err)
-			}
-		})
+		requireWritable(t, cluster)
 	}
 	return err
 }
 
-// tryCreate asks the API server whether it would create the cluster.
+// tryCreate is like create, but deletes the object at once.
 func tryCreate(t *testing.T, cluster *unstructured.Unstructured) error {
 	t.Helper()
-	err := api().Create(t.Context(), cluster, client.DryRunAll, client.FieldValidation("Strict"))
+	err := api().Create(t.Context(), cluster, client.FieldValidation("Strict"))
 	if err == nil {
+		defer deleteObject(t, cluster)
 		requireReadable(t, cluster)
+		requireWritable(t, cluster)
 	}
 	return err
+}
+
+// dryRunCreate only reports whether the API server would create the object, so it is safe while the CRD changes.
+func dryRunCreate(t *testing.T, object *unstructured.Unstructured) error {
+	return api().Create(t.Context(), object, client.DryRunAll, client.FieldValidation("Strict"))
+}
+
+// deleteObject deletes an object despite its deletion protection. It also works after the test's context has ended.
+func deleteObject(t *testing.T, stored *unstructured.Unstructured) {
+	t.Helper()
+	protection, _, _ := unstructured.NestedString(stored.Object, "spec", "deletionProtection")
+	if protection == "Enabled" {
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"deletionProtection": "Disabled"}}`))
+		if err := api().Patch(context.Background(), stored.DeepCopy(), patch); err != nil {
+			t.Errorf("clean up: %v", err)
+		}
+	}
+	if err := api().Delete(context.Background(), stored); err != nil {
+		t.Errorf("clean up: %v", err)
+	}
 }
 
 // requireReadable fails if the operator could not read an object that the API server accepts: it would not see any other of the kind either.

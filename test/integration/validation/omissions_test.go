@@ -166,7 +166,7 @@ func TestOmissions_StoredDefaults(t *testing.T) {
 		"security: {auth: {rootSecret: {name: a}, roles: [{name: a}], users: [{name: a}]}, networkPolicy: {clients: " + webPods + "}}",
 		encryptedBackups,
 	}
-	accepted := func() bool { return tryCreate(t, object(t, newName(), specs[2])) == nil }
+	accepted := func() bool { return dryRunCreate(t, object(t, newName(), specs[2])) == nil }
 	restore := func() { installDefinition(t, nil, func() bool { return !accepted() }) }
 	installDefinition(t, func(schema *apiextensionsv1.JSONSchemaProps) {
 		set := func(block, name, value string) {
@@ -220,4 +220,5 @@ func requireOperatorCanWrite(t *testing.T, manifest *unstructured.Unstructured) 
 	if err := api().Status().Update(t.Context(), cluster, client.DryRunAll); err != nil {
 		t.Errorf("status update: %v", err)
 	}
+	requireWritable(t, liveCluster(t, manifest))
 }

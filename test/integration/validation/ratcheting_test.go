@@ -32,7 +32,7 @@ storage: {storageClassName: Fast}
 func TestStaleObject(t *testing.T) {
 	stored := object(t, strings.Repeat("a", 45), stale)
 	stored.SetFinalizers([]string{"etcd.etcd.io/test"})
-	probe := func() bool { return tryCreate(t, object(t, newName(), stale)) == nil }
+	probe := func() bool { return dryRunCreate(t, object(t, newName(), stale)) == nil }
 	installDefinition(t, removeRules, probe)
 	err := create(t, stored)
 	installDefinition(t, nil, func() bool { return !probe() })
@@ -56,6 +56,9 @@ func TestStaleObject(t *testing.T) {
 	change("an unrelated field", "spec", "paused")
 	change("scaling", "spec", "size")
 	t.Run("the status", func(t *testing.T) {
+		if *kubernetesVersion == "1.31" {
+			t.Skip("this version validates the unchanged spec at a status write; the operator reports StatusRejected")
+		}
 		stored.Object["status"] = map[string]any{"ready": "3/3"}
 		if err := api().Status().Update(t.Context(), stored); err != nil {
 			t.Errorf("refused: %v", err)
@@ -116,7 +119,7 @@ func TestStoredModesOfTLS(t *testing.T) {
 func dryRun(t *testing.T) *unstructured.Unstructured {
 	t.Helper()
 	cluster := object(t, newName(), "{}")
-	if err := tryCreate(t, cluster); err != nil {
+	if err := dryRunCreate(t, cluster); err != nil {
 		t.Fatal(err)
 	}
 	return cluster

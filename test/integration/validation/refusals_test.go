@@ -94,7 +94,7 @@ func refuse(t *testing.T, kind string, c refusal) string {
 		t.Fatalf("refused for another reason than the object itself: %v", err)
 	}
 	for _, want := range c.want {
-		if !strings.Contains(err.Error(), want) {
+		if !strings.Contains(err.Error(), want) && !differsOnOlderServer(err.Error(), want, c.spec) {
 			t.Errorf("the refusal does not say %q:\n%v", want, err)
 		}
 	}
@@ -104,6 +104,19 @@ func refuse(t *testing.T, kind string, c refusal) string {
 		}
 	}
 	return err.Error()
+}
+
+// differsOnOlderServer reports whether an expected text is missing only because an older API server words its own part
+// of the error differently. It prints the type of a string that a CEL rule refuses, instead of the value.
+func differsOnOlderServer(answer, want, spec string) bool {
+	if *kubernetesVersion == "" {
+		return false
+	}
+	if limit, found := strings.CutPrefix(want, "may not be more than "); found {
+		return strings.Contains(answer, "may not be longer than "+limit)
+	}
+	isValue := strings.Contains(spec, strings.Trim(want, `"`))
+	return isValue && strings.Contains(answer, `Invalid value: "string"`)
 }
 
 // requireEveryRule fails for each rule of a kind's definition that none of the answers comes from.

@@ -65,6 +65,7 @@ func TestTransitions(t *testing.T) {
 			if err := api().Update(t.Context(), stored); err != nil {
 				t.Fatalf("refused: %v", err)
 			}
+			requireWritable(t, stored)
 			err := tryUpdate(t, stored, object(t, "any", c.from).Object["spec"])
 			if c.oneWay && err == nil {
 				t.Error("the way back is open, but should not be")

@@ -62,7 +62,7 @@ rules:
 `
 
 // startAPIServer starts etcd and the API server, and waits until it is ready.
-func startAPIServer(ctx context.Context, root, folder, logs string, audit bool) (*controlPlane, error) {
+func startAPIServer(ctx context.Context, root, folder, logs string, options Options) (*controlPlane, error) {
 	c := &controlPlane{root: root, logs: logs}
 	var err error
 	if c.files, err = writeAPIServerFiles(filepath.Join(folder, "control-plane")); err != nil {
@@ -72,7 +72,7 @@ func startAPIServer(ctx context.Context, root, folder, logs string, audit bool) 
 		return nil, err
 	}
 	arguments := apiServerArguments(c.files)
-	if audit {
+	if options.AuditLog {
 		policy := filepath.Join(folder, "control-plane", "audit-policy.yaml")
 		if err := os.WriteFile(policy, []byte(auditPolicy), 0o600); err != nil {
 			return nil, errors.Join(fmt.Errorf("write %s: %w", policy, err), c.stop())
@@ -80,7 +80,12 @@ func startAPIServer(ctx context.Context, root, folder, logs string, audit bool) 
 		// A file that is full would be moved away, and a test would miss what it holds.
 		arguments = append(arguments, "--audit-policy-file="+policy, "--audit-log-path="+filepath.Join(logs, "audit.log"), "--audit-log-maxsize=100000")
 	}
-	if c.apiServer, err = c.start("kube-apiserver", arguments...); err != nil {
+	if options.APIServer == "" {
+		c.apiServer, err = c.start("kube-apiserver", arguments...)
+	} else {
+		c.apiServer, err = spawnLogged(options.APIServer, filepath.Join(logs, "kube-apiserver.log"), arguments...)
+	}
+	if err != nil {
 		return nil, errors.Join(err, c.stop())
 	}
 	c.config = &rest.Config{

@@ -48,6 +48,8 @@ type Options struct {
 	CRDs []string
 	// APIServerOnly leaves out the controller manager and the node agent: enough to test CRD validation.
 	APIServerOnly bool
+	// APIServer is the path of the kube-apiserver binary. The default is the one in build/bin.
+	APIServer string
 	// Images adds images to those that the nodes can pull. The key is a repository ("registry/path/name") or its
 	// last part ("name"). "etcd" is always there.
 	Images map[string]Runner
@@ -120,7 +122,7 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 	if e.network, err = openClusterNetwork(); err != nil {
 		return nil, err
 	}
-	if e.control, err = startAPIServer(ctx, root, e.folder, e.logs, options.AuditLog); err != nil {
+	if e.control, err = startAPIServer(ctx, root, e.folder, e.logs, options); err != nil {
 		return nil, err
 	}
 	e.Config, e.Kubeconfig = e.control.config, e.control.kubeconfig
