@@ -42,11 +42,11 @@ test: ## Run every test that needs neither root nor a cluster.
 
 .PHONY: test-rest
 test-rest: ## Run the tests that .ci/run leaves out, which test/rest.txt lists (needs root).
-	@TEST_SET=rest hack/test.sh integration e2e sim
+	@TEST_SET=rest hack/test.sh integration validation e2e sim
 
 .PHONY: test-all
 test-all: ## Run these, the integration and end-to-end tests, and check the coverage (needs root).
-	@hack/test.sh unit definitions integration coverage e2e sim
+	@hack/test.sh unit definitions integration validation coverage e2e sim
 
 .PHONY: test-unit
 test-unit: ## Run the unit tests. Unchanged packages are skipped.
@@ -59,6 +59,10 @@ test-sim: ## Run the simulator: every order of events, up to a bound.
 .PHONY: test-integration
 test-integration: ## Run the tests with a real kube-apiserver and real etcd processes.
 	@hack/test.sh integration
+
+.PHONY: test-validation
+test-validation: ## Run the validation tests on the oldest supported Kubernetes and the quickstart's (needs micromamba).
+	@hack/test.sh validation
 
 .PHONY: test-definitions
 test-definitions: ## Validate the chart's CRDs with the oldest and the newest supported Kubernetes.

@@ -31,12 +31,13 @@ set_flag() {
 
 # check_rest SUITE: after a run of the rest, fails if a line has selected no test, because that test is gone or has moved to the gate.
 check_rest() {
-  local pattern name unused=0
+  local pattern name unused=0 events=("$root/build/test/$1"*.jsonl)
   [[ ${TEST_SET:-} == rest ]] || return 0
+  [[ $1 != validation || -e ${events[0]} ]] || return 0 # Without micromamba, that suite is skipped.
   while read -r pattern; do
     name="${pattern}[/\"]"
     [[ $1 != e2e ]] || name=".*$pattern"
-    grep -Eq "\"Test\":\"$name" "$root/build/test/$1.jsonl" && continue
+    grep -Eq "\"Test\":\"$name" "${events[@]}" && continue
     echo "error: no test matches '$1 $pattern'; correct or remove that line of test/rest.txt" >&2
     unused=1
   done < <(rest_of "$1")

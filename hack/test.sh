@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs kinds of tests one after the other, then says what they took and how many tests passed:
 #
-#   hack/test.sh [unit] [sim] [integration] [e2e] [definitions] [coverage]
+#   hack/test.sh [unit] [sim] [integration] [validation] [e2e] [definitions] [coverage]
 #
+# "validation" repeats the validation tests, which are part of "integration", with the API servers of older versions.
 # "coverage" checks the merged coverage of the last unit and integration tests that collected it: those of the same run, or of one
 # with COVERAGE=1. One kind failing does not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
 # TEST_TIMEOUT is how long each may take, 60m if left out. TEST_SET selects a set of tests; see sets.sh.
@@ -23,12 +24,13 @@ measured=./api/...,./internal/...,./cmd/...
 # go_test KIND PACKAGES ARGUMENT...: plain `go test` output on the screen, events for the summary in build/test. A failed test runs
 # once more with the same seed, if there are few. The summary lists it as flaky, or fails the run if it had violated a guarantee.
 # go vet is left to the linter and to make vet, because it would analyze every dependency first.
+# A kind that runs several times sets $variant, which keeps their events apart.
 go_test() {
   local kind=$1 packages=$2 selected
   shift 2
   mapfile -t selected < <(set_flag "$kind")
   [[ $kind != sim || ${TEST_SET:-} != short ]] || selected+=(-short)
-  CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind.jsonl" \
+  CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind${variant:+-$variant}.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
     -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
 }
@@ -73,6 +75,19 @@ test_other_modules() {
   return $failed
 }
 
+# test_older_api_servers runs the validation tests on the oldest supported Kubernetes and on the quickstart's.
+test_older_api_servers() {
+  local oldest quickstart variant failed=0
+  oldest=$(sed -nE 's/^kubeVersion: ">=([0-9]+\.[0-9]+).*/\1/p' charts/etcd-operator/Chart.yaml)
+  quickstart=$(sed -n 's/^kubernetes=//p' hack/conda-kubernetes.sh)
+  for variant in "${oldest:?}" "${quickstart:?}"; do
+    say "validation on Kubernetes $variant"
+    install_from_conda_forge "kubernetes-$variant" "kubernetes-server=$variant" &&
+      go_test validation ./test/integration/validation -tags integration -args -kubernetes="$variant" || failed=1
+  done
+  return $failed
+}
+
 run() {
   local packages
   case $1 in
@@ -90,6 +105,14 @@ run() {
       hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin operator && test_other_modules &&
         covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
       ;;
+    validation)
+      if ! command -v micromamba >/dev/null; then
+        say "micromamba is not installed: skipping the validation tests on older Kubernetes versions"
+        return
+      fi
+      install_from_conda_forge helm3 kubernetes-helm=3
+      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux && test_older_api_servers
+      ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;
     definitions) hack/check-definitions.sh ;;
     coverage) hack/coverage.sh ;;
@@ -98,16 +121,18 @@ run() {
 
 cd "$root"
 require_go
-[[ $# -gt 0 ]] || die "no kind given; use: hack/test.sh [unit] [sim] [integration] [e2e] [definitions] [coverage]"
+[[ $# -gt 0 ]] || die "no kind given; use: hack/test.sh [unit] [sim] [integration] [validation] [e2e] [definitions] [coverage]"
 coverage=no
 [[ -z ${COVERAGE:-} ]] || coverage=yes
 for kind in "$@"; do
   case $kind in
     unit | sim | definitions) ;;
-    integration) [[ $EUID == 0 ]] || die "the integration tests create network namespaces and need root; run as root, or run: make test" ;;
+    integration | validation)
+      [[ $EUID == 0 ]] || die "the $kind tests create network namespaces and need root; run as root, or run: make test"
+      ;;
     e2e) cluster_require ;;
     coverage) coverage=yes ;;
-    *) die "there is no kind of tests '$kind'; there are unit, sim, integration, e2e, definitions and coverage" ;;
+    *) die "there is no kind of tests '$kind'; there are unit, sim, integration, validation, e2e, definitions and coverage" ;;
   esac
 done
 
