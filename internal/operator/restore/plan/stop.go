@@ -38,9 +38,6 @@ func (o Observation) stopCluster(d *Decision) {
 	c := o.Cluster
 	if blocker := firstBlocker(o, stopChecks); !blocker.IsZero() {
 		o.block(d, v1alpha1.RestorePhaseStopping, blocker)
-		if blocker.Reason == clusterPaused {
-			d.RequeueAfter = stepInterval
-		}
 		return
 	}
 	d.Actions = append(d.Actions, StopCluster{Freeze: o.Survivor == nil && !o.ByItself}) // Those two start only without a quorum.
