@@ -186,7 +186,7 @@ func (c *containerRun) start() (Running, error) {
 		return nil, &startError{reason: "CreateContainerConfigError", cause: err}
 	}
 	defer func() { _ = container.Log.Close() }() // the process has its own copy
-	process, err := runner.Start(tag, container)
+	process, err := c.worker.agent.startContainer(runner, tag, container)
 	now := metav1.Now()
 	c.change(func() {
 		c.keepLastState()

@@ -60,6 +60,9 @@ type nodeAgent struct {
 	stopped map[string]bool      // nodes
 	deaf    map[string]bool      // nodes of which only the kubelet has stopped
 	assumed map[types.UID]string // nodes of pods whose binding the informer may not show yet
+
+	// interceptors has an [Interceptor] for some namespaces.
+	interceptors sync.Map
 }
 
 // atOnce is how many tasks are done at the same time: the pods and claims of all tests that run beside each other wait for them.
