@@ -1,6 +1,7 @@
 package snapshot
 
 import (
+	"bytes"
 	"fmt"
 	"hash/maphash"
 	"time"
@@ -24,8 +25,9 @@ func DigestFile(data string) (task.Content, error) {
 	ReadAround(db)
 	d, last := keyscan.NewDigest(), int64(0)
 	err = db.View(func(tx *bbolt.Tx) error {
-		last, err = currentKeys(tx, d.Add)
-		return err
+		name, _ := tx.Bucket(KeyBucket).Cursor().Last()
+		last = RevisionOf(name)
+		return CurrentKeys(tx, 0, d.Add)
 	})
 	if err != nil {
 		return task.Content{}, fmt.Errorf("the database %s: %w", path, err)
@@ -33,38 +35,79 @@ func DigestFile(data string) (task.Content, error) {
 	return d.Content(last), nil
 }
 
-// currentKeys visits the current version of each key, and returns the last revision. The rows are in the order of their
-// revisions, so it reads them from the end.
-func currentKeys(tx *bbolt.Tx, visit func(*mvccpb.KeyValue)) (last int64, err error) {
-	var compacted int64
+// CurrentKeys visits the current version of each key that was written after a revision, newest first.
+// Its memory grows as in [DigestFile].
+func CurrentKeys(tx *bbolt.Tx, after int64, visit func(*mvccpb.KeyValue)) error {
+	scanner := newKeyScanner(tx)
+	scanner.after = after
+	_, err := scanner.scan(tx, func(kv *mvccpb.KeyValue) bool {
+		visit(kv)
+		return true
+	})
+	return err
+}
+
+// keyScanner finds the current version of each key, and can continue in a later transaction.
+// The rows are in the order of their revisions, so it reads them from the end.
+type keyScanner struct {
+	// It has yet to read the rows between the revision after and the row before, which is nil at the start.
+	after  int64
+	before []byte
+
+	compacted int64
+	// changed has the hashes of the keys whose earlier rows must be skipped.
+	changed map[uint64]struct{}
+	seed    maphash.Seed
+}
+
+func newKeyScanner(tx *bbolt.Tx) *keyScanner {
+	s := &keyScanner{changed: map[uint64]struct{}{}, seed: maphash.MakeSeed()}
 	if meta := tx.Bucket(metaBucket); meta != nil {
-		compacted = RevisionOf(meta.Get(finishedCompactKey))
+		s.compacted = RevisionOf(meta.Get(finishedCompactKey))
 	}
-	seed, changed := maphash.MakeSeed(), map[uint64]struct{}{}
+	return s
+}
+
+// scan visits keys until visit returns false, and reports whether it has reached the end.
+func (s *keyScanner) scan(tx *bbolt.Tx, visit func(*mvccpb.KeyValue) bool) (done bool, err error) {
 	rows := tx.Bucket(KeyBucket).Cursor()
 	var kv mvccpb.KeyValue
-	for name, row := rows.Last(); name != nil; name, row = rows.Prev() {
+	for name, row := s.seek(rows); name != nil; name, row = rows.Prev() {
 		// See [RowName].
 		if len(name) < 17 {
-			return 0, fmt.Errorf("its row %x is not a revision", name)
-		}
-		if err := ReadRow(row, &kv); err != nil {
-			return 0, fmt.Errorf("its row %x is not a key: %w", name, err)
+			return false, fmt.Errorf("its row %x is not a revision", name)
 		}
 		revision, deleted := RevisionOf(name), len(name) > 17
-		last = max(last, revision)
-		key := maphash.Bytes(seed, kv.Key)
-		if _, newer := changed[key]; newer {
+		if revision <= s.after {
+			break
+		}
+		if err := ReadRow(row, &kv); err != nil {
+			return false, fmt.Errorf("its row %x is not a key: %w", name, err)
+		}
+		key := maphash.Bytes(s.seed, kv.Key)
+		if _, newer := s.changed[key]; newer {
 			continue
 		}
 		// A key has an earlier row only if that was not compacted. Before the first version there is at most a deletion, which is remembered itself.
-		if revision > compacted && (deleted || kv.Version > 1) {
-			changed[key] = struct{}{}
+		if revision > s.compacted && (deleted || kv.Version > 1) {
+			s.changed[key] = struct{}{}
 		}
 		// By a row without a key etcdutl raises the revision.
-		if !deleted && len(kv.Key) > 0 {
-			visit(&kv)
+		if !deleted && len(kv.Key) > 0 && !visit(&kv) {
+			s.before = bytes.Clone(name)
+			return false, nil
 		}
 	}
-	return last, nil
+	return true, nil
+}
+
+// seek returns the newest row that has not been read yet.
+func (s *keyScanner) seek(rows *bbolt.Cursor) (name, row []byte) {
+	if s.before == nil {
+		return rows.Last()
+	}
+	if next, _ := rows.Seek(s.before); next == nil {
+		return rows.Last()
+	}
+	return rows.Prev()
 }

@@ -39,10 +39,12 @@ func Advance(t Target, age time.Duration) (expired int64, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("the database %s cannot be changed: %w; stop etcd of %s first", path, err, t.Member)
 	}
-	err = db.Update(func(tx *bbolt.Tx) (err error) {
-		expired, err = expireLeases(tx, age)
-		return errors.Join(err, raiseAuthRevision(tx, t.Auth.Revision, 0), raiseRevision(tx, t.RaiseTo))
-	})
+	expired, err = t.expireLeases(db, age)
+	if err == nil {
+		err = db.Update(func(tx *bbolt.Tx) error {
+			return errors.Join(raiseAuthRevision(tx, t.Auth.Revision, 0), raiseRevision(tx, t.RaiseTo))
+		})
+	}
 	if err = errors.Join(err, db.Close()); err != nil {
 		return 0, fmt.Errorf("advancing the previous data of %s: %w", t.Member, err)
 	}

@@ -2,7 +2,6 @@ package snapshot
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -121,7 +120,7 @@ func (c *Copy) LeaseTTL(id int64) int64 {
 	var lease leasepb.Lease
 	_ = c.db.View(func(tx *bbolt.Tx) error {
 		if leases := tx.Bucket(LeaseBucket); leases != nil {
-			return proto.Unmarshal(leases.Get(binary.BigEndian.AppendUint64(nil, uint64(id))), &lease) //nolint:gosec // etcd converts it in the same way.
+			return proto.Unmarshal(leases.Get(LeaseName(id)), &lease)
 		}
 		return nil
 	})
