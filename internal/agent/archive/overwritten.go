@@ -19,15 +19,9 @@ type overwritten struct {
 	base int64
 	// last are the changed keys that are there, and those that the base has.
 	last map[keyID]lastChange
-	// ends are the deletions of the revision end, which is the last one so far. As when etcd compacts, those of the very last one stay: clients may watch from there on.
-	ends []deletion
-	end  int64
-}
-
-// deletion is the place of one in its revision, and of which key it is.
-type deletion struct {
-	place int64
-	key   keyID
+	// deletedAt is the revision whose tombstones are still in the database, or 0.
+	// As in a compaction, the last revision keeps its tombstones, because clients may watch from there.
+	deletedAt int64
 }
 
 // keyID stands for a key, of which there may be millions.
@@ -40,47 +34,60 @@ func idOf(key []byte) keyID {
 
 // lastChange is the row of a key, by its revision and its place in it; of one that was deleted there is none.
 type lastChange struct {
-	revision, place int64
+	revision int64
+	place    int32
 	// inBase is whether the base has the key.
 	inBase bool
 }
 
 // change removes what the rows of other changes have of a key that is changed once more, and is how many rows that are. Created is when the key was, by its revision.
 func (o *overwritten) change(keys *bolt.Bucket, key []byte, created, revision, place int64, deletes bool) (removed int, err error) {
-	if revision > o.end {
-		if removed, err = o.forgetDeletions(keys); err != nil {
-			return 0, err
-		}
-		o.end = revision
-	}
 	id := idOf(key)
 	before, known := o.last[id]
 	if before.revision != 0 {
-		if err := keys.Delete(snapshot.RowName(before.revision, before.place, false)); err != nil {
+		if err := keys.Delete(snapshot.RowName(before.revision, int64(before.place), false)); err != nil {
 			return 0, err
 		}
 		removed++
 	}
-	now := lastChange{revision, place, before.inBase || !known && (deletes || created <= o.base)}
+	now := lastChange{inBase: before.inBase || !known && (deletes || created <= o.base)}
 	if deletes {
-		now.revision, now.place, o.ends = 0, 0, append(o.ends, deletion{place, id})
+		o.deletedAt = revision
+	} else {
+		now.revision, now.place = revision, int32(place) //nolint:gosec // No revision has 2^31 changes.
 	}
 	o.last[id] = now
 	return removed, nil
 }
 
-// forgetDeletions removes the rows of the last deletions, since there is a later revision.
+// forgetDeletions removes a batch of the tombstones of deletedAt, and resets deletedAt after the last batch.
 func (o *overwritten) forgetDeletions(keys *bolt.Bucket) (removed int, err error) {
-	for _, d := range o.ends {
-		if err := keys.Delete(snapshot.RowName(o.end, d.place, true)); err != nil {
+	var tombstones [][]byte // A bucket must not change during a scan.
+	rows := keys.Cursor()
+	first := snapshot.RowName(o.deletedAt, 0, false)
+	for name, row := rows.Seek(first); name != nil && len(tombstones) < batchPages; name, row = rows.Next() {
+		if len(name) == len(first) {
+			continue // It is a put.
+		}
+		key, _, _, err := parseRow(row)
+		if err != nil {
 			return 0, err
 		}
-		if key := o.last[d.key]; key.revision == 0 && !key.inBase {
-			delete(o.last, d.key)
+		id := idOf(key)
+		if change := o.last[id]; change.revision == 0 && !change.inBase {
+			delete(o.last, id)
+		}
+		tombstones = append(tombstones, name)
+	}
+	if len(tombstones) < batchPages {
+		o.deletedAt = 0
+	}
+	for _, name := range tombstones {
+		if err := keys.Delete(name); err != nil {
+			return 0, err
 		}
 	}
-	removed, o.ends = len(o.ends), o.ends[:0]
-	return removed, nil
+	return len(tombstones), nil
 }
 
 // finish removes what the base has of the keys that were changed since, and has etcd refuse to read any revision before the last one.

@@ -2,12 +2,14 @@ package archive
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
+	"runtime/debug"
+	"slices"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/server/v3/lease/leasepb"
 	"google.golang.org/protobuf/proto"
 
@@ -23,6 +25,12 @@ const (
 	// batchBytes and batchRows are how much is written to the database at once.
 	batchBytes = 16 << 20
 	batchRows  = 20_000
+	// batchPages is the limit for rows that may each be on a page of their own.
+	batchPages = batchBytes / pageOfRow
+	// With more than manyLeases, maps are most of the heap. They have no pointers, so frequent garbage collection is
+	// cheap. With a small heap, tightGCPercent would slow a replay by a fifth.
+	manyLeases     = 100_000
+	tightGCPercent = 25
 )
 
 // Replayed is what a recovery has come to.
@@ -139,7 +147,7 @@ func (p *player) visit(r record) error {
 	switch r.mark {
 	case leaseMark:
 		// An archiver that was started again asks for the TTL once more, and the lease may be gone by then. What the archiver before it was told counts still.
-		p.database.granted[r.lease] = max(p.database.granted[r.lease], r.ttl)
+		p.database.grant(r.lease, r.ttl)
 	case revisionMark:
 		beyond := p.target.Revision != 0 && r.revision > p.target.Revision || !p.target.Time.IsZero() && !p.whole && r.received.After(p.target.Time)
 		if beyond && p.out.Next.IsZero() && r.revision == p.out.Revision+1 {
@@ -179,9 +187,11 @@ type database struct {
 	keys     *bolt.Bucket
 	rows     int
 	bytes    int
-	// leased is which lease the keys have that got one, and granted the TTLs of leases: 0 for one that was gone.
-	leased  map[string]int64
+	// leased reports whether an added row has a lease. granted has the TTLs of leases, and 0 for one that had ended.
+	leased  bool
 	granted map[int64]int64
+	// gcPercent is the setting to restore at the end, or 0 if it is unchanged.
+	gcPercent int
 	// overwritten is nil if history is to stay. Last is the last revision that was added.
 	overwritten *overwritten
 	last        int64
@@ -192,7 +202,7 @@ func openDatabase(file string, revision int64) (*database, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &database{bolt: db, revision: revision, leased: map[string]int64{}, granted: map[int64]int64{}}
+	d := &database{bolt: db, revision: revision, granted: map[int64]int64{}}
 	err = db.View(func(tx *bolt.Tx) error {
 		keys := tx.Bucket(snapshot.KeyBucket)
 		if keys == nil || tx.Bucket(snapshot.LeaseBucket) == nil {
@@ -209,23 +219,26 @@ func openDatabase(file string, revision int64) (*database, error) {
 	return d, nil
 }
 
+// grant records the TTL of a lease, unless a longer one is known.
+func (d *database) grant(lease, ttl int64) {
+	d.granted[lease] = max(d.granted[lease], ttl)
+	if len(d.granted) > manyLeases && d.gcPercent == 0 {
+		d.gcPercent = debug.SetGCPercent(tightGCPercent)
+	}
+}
+
 // add puts a row after all others: etcd's name of it is its revision and its place in it.
 func (d *database) add(revision int64, tombstone bool, row []byte) error {
 	key, created, lease, err := parseRow(row)
 	if err != nil {
 		return err
 	}
-	if lease != 0 {
-		d.leased[string(key)] = lease
-	} else if len(d.leased) > 0 {
-		delete(d.leased, string(key))
+	d.leased = d.leased || lease != 0
+	if err := d.forgetDeletions(revision); err != nil {
+		return err
 	}
-	if d.tx == nil {
-		if d.tx, err = d.bolt.Begin(true); err != nil {
-			return err
-		}
-		d.keys = d.tx.Bucket(snapshot.KeyBucket)
-		d.keys.FillPercent = 0.9
+	if err := d.begin(); err != nil {
+		return err
 	}
 	if d.last = revision; d.overwritten != nil {
 		removed, err := d.overwritten.change(d.keys, key, created, revision, d.sub, tombstone)
@@ -240,6 +253,42 @@ func (d *database) add(revision int64, tombstone bool, row []byte) error {
 		return err
 	}
 	d.rows, d.bytes = d.rows+1, d.bytes+len(row)
+	return d.commitIfFull()
+}
+
+// forgetDeletions removes the tombstones before a revision, unless history is kept.
+// The end of one lease can have deleted millions of keys, so this can take several transactions.
+func (d *database) forgetDeletions(revision int64) error {
+	for d.overwritten != nil && d.overwritten.deletedAt != 0 && d.overwritten.deletedAt < revision {
+		if err := d.begin(); err != nil {
+			return err
+		}
+		removed, err := d.overwritten.forgetDeletions(d.keys)
+		if err != nil {
+			return err
+		}
+		d.bytes += removed * pageOfRow
+		if err := d.commitIfFull(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// begin starts a transaction unless one is open.
+func (d *database) begin() (err error) {
+	if d.tx != nil {
+		return nil
+	}
+	if d.tx, err = d.bolt.Begin(true); err != nil {
+		return err
+	}
+	d.keys = d.tx.Bucket(snapshot.KeyBucket)
+	d.keys.FillPercent = 0.9
+	return nil
+}
+
+func (d *database) commitIfFull() error {
 	if d.rows >= batchRows || d.bytes >= batchBytes {
 		return d.commit()
 	}
@@ -265,31 +314,67 @@ func (d *database) finish() error {
 			return err
 		}
 	}
-	return d.bolt.Update(func(tx *bolt.Tx) error {
-		leases := tx.Bucket(snapshot.LeaseBucket)
-		for _, id := range d.leased {
-			name := binary.BigEndian.AppendUint64(nil, uint64(id)) //nolint:gosec // As etcd does.
-			if leases.Get(name) != nil {
-				continue
-			}
-			ttl, known := d.granted[id]
-			switch {
-			case !known:
-				ttl = unknownLeaseTTL
-			case ttl <= 0:
-				ttl = goneLeaseTTL
-			}
-			lease, _ := proto.Marshal(&leasepb.Lease{ID: id, TTL: ttl}) // Numbers can always be encoded.
-			if err := leases.Put(name, lease); err != nil {
-				return err
-			}
+	d.overwritten = nil // Its memory is needed for the next step.
+	ids, err := d.leasesInUse()
+	if err != nil {
+		return err
+	}
+	// OpenSnapshot needs a commit, even if nothing was added.
+	for more := true; more; more = len(ids) > 0 {
+		batch := ids[:min(len(ids), batchPages)]
+		ids = ids[len(batch):]
+		if err := d.bolt.Update(func(tx *bolt.Tx) error { return d.addLeases(tx, batch) }); err != nil {
+			return err
 		}
-		return nil
+	}
+	return nil
+}
+
+// leasesInUse returns the leases of the added keys that still exist. They are sorted, because bbolt takes quadratic
+// time to insert rows in random order.
+func (d *database) leasesInUse() (ids []int64, err error) {
+	if !d.leased {
+		return nil, nil
+	}
+	err = d.bolt.View(func(tx *bolt.Tx) error {
+		return snapshot.CurrentKeys(tx, d.revision, func(kv *mvccpb.KeyValue) {
+			if kv.Lease != 0 {
+				ids = append(ids, kv.Lease)
+			}
+		})
 	})
+	slices.Sort(ids)
+	return slices.Compact(ids), err
+}
+
+// addLeases adds the leases that the base does not have.
+func (d *database) addLeases(tx *bolt.Tx, ids []int64) error {
+	leases := tx.Bucket(snapshot.LeaseBucket)
+	for _, id := range ids {
+		name := snapshot.LeaseName(id)
+		if leases.Get(name) != nil {
+			continue
+		}
+		ttl, known := d.granted[id]
+		switch {
+		case !known:
+			ttl = unknownLeaseTTL
+		case ttl <= 0:
+			ttl = goneLeaseTTL
+		}
+		lease, _ := proto.Marshal(&leasepb.Lease{ID: id, TTL: ttl}) // Numbers can always be encoded.
+		if err := leases.Put(name, lease); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // close drops what is not committed, without which the database would wait for it.
 func (d *database) close() error {
+	if d.gcPercent != 0 {
+		debug.SetGCPercent(d.gcPercent)
+	}
 	if d.tx != nil {
 		_ = d.tx.Rollback()
 	}

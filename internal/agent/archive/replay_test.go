@@ -153,7 +153,8 @@ func TestLeases(t *testing.T) {
 	for _, lease := range []int64{-5, 1, 2, 3, 4} {
 		events = append(events, &mvccpb.Event{Kv: &mvccpb.KeyValue{Key: fmt.Append(nil, lease), Lease: lease}})
 	}
-	events = append(events, &mvccpb.Event{Kv: &mvccpb.KeyValue{Key: []byte("3")}}, &mvccpb.Event{Type: mvccpb.Event_DELETE, Kv: &mvccpb.KeyValue{Key: []byte("4")}})
+	events = append(events, &mvccpb.Event{Kv: &mvccpb.KeyValue{Key: []byte("3"), Version: 2}},
+		&mvccpb.Event{Type: mvccpb.Event_DELETE, Kv: &mvccpb.KeyValue{Key: []byte("4")}})
 	for n, e := range events {
 		mark := byte(putMark)
 		if e.Type == mvccpb.Event_DELETE {
