@@ -49,6 +49,9 @@ type raftLog struct {
 	vote uint64
 	// beyond are the entries after a given index.
 	beyond []*raftpb.Entry
+	// consume, if set, receives each such entry in the order of the files, including those that are replaced later.
+	// The entries in beyond then have no data.
+	consume func(*raftpb.Entry)
 	// torn is whether the last record was not written in full, and damage what is wrong before the end.
 	torn   bool
 	damage string
@@ -63,7 +66,10 @@ type end struct {
 }
 
 // readLog reads a log as far as it can be read. It remembers the entries after an index.
-func readLog(folder string, after uint64) (*raftLog, error) {
+func readLog(folder string, after uint64) (*raftLog, error) { return streamLog(folder, after, nil) }
+
+// streamLog is like readLog, but passes those entries to consume, if it is set, instead of keeping their data.
+func streamLog(folder string, after uint64, consume func(*raftpb.Entry)) (*raftLog, error) {
 	files, err := filepath.Glob(filepath.Join(folder, "*.wal"))
 	if err != nil {
 		return nil, err
@@ -72,7 +78,7 @@ func readLog(folder string, after uint64) (*raftLog, error) {
 		return &raftLog{damage: fmt.Sprintf("there is no WAL in %s", folder)}, nil
 	}
 	slices.Sort(files)
-	log := &raftLog{}
+	log := &raftLog{consume: consume}
 	var previous uint64
 	for n, path := range files {
 		var number, first uint64
@@ -235,11 +241,19 @@ func (l *raftLog) add(kind int64, data []byte, after uint64) error {
 		// Another leader may have replaced entries that were not committed.
 		l.cut(m.GetIndex())
 		if m.GetIndex() > after {
-			l.beyond = append(l.beyond, m)
+			l.keep(m)
 		}
 		l.last = position{Term: m.GetTerm(), Index: m.GetIndex()}
 	}
 	return nil
+}
+
+func (l *raftLog) keep(e *raftpb.Entry) {
+	if l.consume != nil {
+		l.consume(e)
+		e.Data = nil
+	}
+	l.beyond = append(l.beyond, e)
 }
 
 // cut removes the entries from an index on.

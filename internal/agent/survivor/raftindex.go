@@ -91,7 +91,7 @@ func shiftIndexes(tx *bbolt.Tx, snapDir, walDir string, floor uint64) (bool, err
 		return false, err
 	}
 	index := snapshot.GetMetadata().GetIndex()
-	log, err := readLog(walDir, index)
+	log, err := streamLog(walDir, index, func(*raftpb.Entry) {}) // Their data can exceed the agent's memory.
 	if err != nil {
 		return false, err
 	}
@@ -155,17 +155,37 @@ func stageWAL(walDir string, log *raftLog, snapshot *raftpb.SnapshotMetadata, of
 		return err
 	}
 	index := snapshot.GetIndex()
-	return writeSynced(filepath.Join(walDir, fmt.Sprintf("%016x-%016x.wal%s", 0, index, stagedSuffix)), func(to *bufio.Writer) {
+	path := filepath.Join(walDir, fmt.Sprintf("%016x-%016x.wal%s", 0, index, stagedSuffix))
+	var copyErr error
+	err := writeSynced(path, func(to *bufio.Writer) {
 		w := recordWriter{to: to}
 		w.write(crcRecord, nil)
 		w.write(metadataRecord, &etcdserverpb.Metadata{NodeID: &log.member, ClusterID: &log.cluster})
 		w.write(snapshotRecord, &walpb.Snapshot{Index: &index, Term: snapshot.Term, ConfState: snapshot.GetConfState()})
-		for _, e := range log.beyond {
-			e.Index = new(e.GetIndex() + offset)
-			w.write(entryRecord, e)
-		}
+		copyErr = copyEntries(&w, walDir, log.beyond, offset)
 		w.write(stateRecord, &raftpb.HardState{Term: &log.term, Vote: &log.vote, Commit: new(max(log.commit+offset, index))})
 	})
+	return errors.Join(copyErr, err)
+}
+
+// copyEntries reads the WAL again, and writes the wanted entries with their data, shifted by offset.
+// In raft, the index and the term identify an entry.
+func copyEntries(to *recordWriter, walDir string, wanted []*raftpb.Entry, offset uint64) error {
+	if len(wanted) == 0 {
+		return nil
+	}
+	_, err := streamLog(walDir, wanted[0].GetIndex()-1, func(e *raftpb.Entry) {
+		if len(wanted) == 0 || e.GetIndex() != wanted[0].GetIndex() || e.GetTerm() != wanted[0].GetTerm() {
+			return
+		}
+		wanted = wanted[1:]
+		index := e.GetIndex() + offset
+		to.write(entryRecord, &raftpb.Entry{Type: e.Type, Term: e.Term, Index: &index, Data: e.Data})
+	})
+	if err == nil && len(wanted) > 0 {
+		return fmt.Errorf("the WAL in %s no longer has the entry %d", walDir, wanted[0].GetIndex())
+	}
+	return err
 }
 
 // activateStagedWAL replaces the WAL with the staged file, if there is one. The rename comes last, so a retry cannot delete the new WAL.
