@@ -105,7 +105,7 @@ func (a Agent) fill(ctx context.Context, s objectstore.Store, t task.Task) (task
 		}
 		target.Prepare = func(ctx context.Context, database string) error {
 			currentUntil, err := from.replay(ctx, database, dataTime)
-			if age := t.Restore.Age(currentUntil); err == nil && age > 0 {
+			if age := from.age(t.Restore, currentUntil); err == nil && age > 0 {
 				return target.ExpireLeases(database, age)
 			}
 			return err
@@ -198,7 +198,20 @@ func (r *restoreSource) time() time.Time {
 	return r.since.Time()
 }
 
-// size is how much that is.
+// minFileAge is the age that is assumed for an imported file, which does not record when it was saved.
+// It exceeds the TTL of any usual lock, and keeps the data that has a long lease.
+const minFileAge = 24 * time.Hour
+
+// age returns the age of data that was current until a point in time, or 0 if all leases are to be kept.
+func (r *restoreSource) age(restore *task.Restore, currentUntil time.Time) time.Duration {
+	age := restore.Age(currentUntil)
+	if r.base.FromFile && !restore.ExpireLeasesAt.IsZero() {
+		return max(age, minFileAge)
+	}
+	return age
+}
+
+// size is how many bytes the base and the archived changes have in the store.
 func (r *restoreSource) size() int64 {
 	if r.since == nil {
 		return r.base.Stored.Size

@@ -2,6 +2,7 @@ package agent_test
 
 import (
 	"errors"
+	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -80,5 +81,49 @@ func TestRestore_RevokesLeasesThatAreShorterThanTheAgeOfTheData(t *testing.T) {
 			t.Errorf("%s: etcd has %v, but the agent reported %+v: %v", name, all, first.Filled.Content, err)
 		}
 		restored.Stop(t)
+	}
+}
+
+// A file has no known age, so it counts as a day old, or as old as its import.
+func TestRestore_RevokesTheLocksOfAnImportedFile(t *testing.T) {
+	const day = 24 * 60 * 60
+	source := etcdtest.Run(t, "3.6", etcdtest.Settings{})
+	source.Ready(t)
+	putLeased(t, source.Client, 600, "lock")
+	putLeased(t, source.Client, day-1, "almost-a-day")
+	putLeased(t, source.Client, day, "a-day")
+	putLeased(t, source.Client, 7*day, "a-week")
+	a := newArchiver(t, source.Endpoint)
+	a.hasPrograms(t)
+	file, err := os.Open(source.Snapshot(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(a.store.Put(t.Context(), "old.db", file), file.Close())
+	if err := errors.Join(err, os.MkdirAll(filepath.Join(a.Root, task.Scratch), 0o750)); err != nil {
+		t.Fatal(err)
+	}
+	asked := a.task
+	asked.Kind, asked.Name, asked.Snapshot = task.Import, "old", &task.Snapshot{File: "old.db", Version: "3.6.18"}
+	if _, err := a.Do(t.Context(), asked); err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		at      time.Time
+		expired int64
+	}{
+		"just-imported":  {time.Now(), 2},
+		"after-two-days": {time.Now().Add(48 * time.Hour), 3},
+		"drill":          {time.Time{}, 0},
+	} {
+		asked.Kind = task.Fill
+		asked.Restore = &task.Restore{
+			ID: name, Member: "demo-0", InitialCluster: map[string]string{"demo-0": "http://127.0.0.1:1"},
+			ExpireLeasesAt: c.at,
+		}
+		got, err := a.Do(t.Context(), asked)
+		if err != nil || got.Filled.ExpiredLeases != c.expired || got.Filled.Content.Keys != 4-c.expired {
+			t.Errorf("%s: got %+v, want %d expired leases: %v", name, got.Filled, c.expired, err)
+		}
 	}
 }

@@ -55,6 +55,9 @@ type Manifest struct {
 	AuthRevision uint64 `json:"authRevision,omitempty"`
 	// ForUsers reports that this is a base backup that was taken because users or roles had changed.
 	ForUsers bool `json:"forUsers,omitempty"`
+	// FromFile reports that the backup was imported from a file. Begun is then the time of the import, and the age of
+	// the data is unknown.
+	FromFile bool `json:"fromFile,omitempty"`
 }
 
 // Cluster is whose data it is.

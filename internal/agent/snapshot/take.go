@@ -39,6 +39,8 @@ type Request struct {
 	// AuthRevision and ForUsers are kept in the manifest.
 	AuthRevision uint64
 	ForUsers     bool
+	// fromFile is set by [TakeFile].
+	fromFile bool
 	// Limit is how long it may take; [MaxDuration] if it is 0, and never longer.
 	Limit time.Duration
 }
@@ -62,6 +64,7 @@ var ErrBegun = errors.New("it is incomplete")
 func Take(ctx context.Context, s objectstore.Store, r Request) (Manifest, error) {
 	m := Manifest{Format: Format, Name: r.Name, Begun: time.Now().UTC(), Operator: r.Operator, Cluster: r.Cluster, Member: Member{Name: r.Member}, Spec: r.Spec}
 	m.AuthRevision, m.ForUsers = r.AuthRevision, r.ForUsers
+	m.FromFile = r.fromFile
 	// Whatever goes wrong, the stream of the member ends.
 	ctx, cancel := context.WithTimeoutCause(ctx, r.limit(), fmt.Errorf("%w: the limit is %s", errLate, r.limit()))
 	defer cancel()

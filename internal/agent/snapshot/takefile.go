@@ -91,6 +91,7 @@ func TakeFile(ctx context.Context, s objectstore.Store, from File, r Request, sc
 	}
 	r.Member, r.Endpoint, r.Client = path.Base(from.Name), endpoint, client
 	r.Member = r.Member[:min(len(r.Member), 63)]
+	r.fromFile = true
 	m, err := Take(running, s, r)
 	if err != nil && context.Cause(running) != nil {
 		return failed(context.Cause(running))

@@ -114,8 +114,16 @@ func (r Target) dataTime() time.Time {
 }
 
 // keepsLeases reports whether no lease expires. A survivor's data is current, a drill has no clients, and the clients
-// of an imported or mirrored etcd move to the new cluster with their leases.
+// of the live etcd in spec.bootstrap.source move to the new cluster with their leases.
 func (r Target) keepsLeases(awaitsFirstData bool) bool {
 	mirrors := r.Cluster.EtcdCluster != nil && r.Cluster.Lifecycle().Mirrors()
-	return r.Spec.Survivor != nil || naming.IsDrill(r.EtcdRestore) || mirrors || awaitsFirstData && isImport(r.Backup.EtcdBackup)
+	migrates := awaitsFirstData && r.restoresLiveSource()
+	return r.Spec.Survivor != nil || naming.IsDrill(r.EtcdRestore) || mirrors || migrates
+}
+
+// restoresLiveSource reports whether the backup is the one that the operator has taken of spec.bootstrap.source.
+func (r Target) restoresLiveSource() bool {
+	life := r.Cluster.Lifecycle()
+	bootstrap := life.Bootstrap()
+	return bootstrap != nil && bootstrap.Source != nil && r.Spec.BackupRef.Name == life.BootstrapBackup()
 }

@@ -504,6 +504,16 @@ func TestObserve_OwnDataAndKeptLeases(t *testing.T) {
 	bootstraps := func(s situation) {
 		s.Cluster.Status.ClusterID, s.Cluster.Spec.Bootstrap = "", &v1alpha1.BootstrapSpec{BackupRef: &s.restore.Spec.BackupRef}
 	}
+	external := func(s situation) { s.backup.Spec.Source = &v1alpha1.ExternalEtcd{} }
+	migrates := func(s situation) {
+		s.Cluster.Status.ClusterID = ""
+		s.Cluster.Spec.Bootstrap = &v1alpha1.BootstrapSpec{Source: &v1alpha1.ExternalEtcd{}}
+	}
+	itsImport := func(s situation) {
+		s.backup.Name = s.Cluster.Name + "-import"
+		s.restore.Spec.BackupRef.Name = s.backup.Name
+	}
+	inPlace := func(s situation) { s.Cluster.Status.ClusterID = "c1" }
 	foreign := func(s situation) { s.backup.Status.Path = "production/demo/uid-0/nightly" }
 	for name, c := range map[string]struct {
 		changes          []func(situation)
@@ -516,7 +526,13 @@ func TestObserve_OwnDataAndKeptLeases(t *testing.T) {
 		}}},
 		"a file, in place": {changes: []func(situation){imported}},
 		"a clone":          {changes: []func(situation){foreign, bootstraps}},
-		"an import":        {changes: []func(situation){imported, bootstraps}, keepsLeases: true},
+
+		"a file, as initial data":  {changes: []func(situation){imported, bootstraps}},
+		"an external backup":       {changes: []func(situation){external, bootstraps}},
+		"a live source":            {changes: []func(situation){external, itsImport, migrates}, keepsLeases: true},
+		"not the source's backup":  {changes: []func(situation){external, migrates}},
+		"the import, in place":     {changes: []func(situation){external, itsImport, migrates, inPlace}},
+		"another cluster's import": {changes: []func(situation){external, itsImport, bootstraps}},
 		"a drill": {keepsLeases: true, changes: []func(situation){foreign, bootstraps, func(s situation) {
 			s.restore.Labels = map[string]string{v1alpha1.LabelDrillOf: "production"}
 		}}},
