@@ -48,6 +48,10 @@ var errNoRestore = errors.New("the task has no restore settings: the agent image
 func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	checked := &task.Checked{}
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) error {
+		if t.Restore.TimeOnly && from.since != nil {
+			checked.Time = from.since.CurrentUntil()
+			return nil
+		}
 		defer a.reportProgress(ctx, from.store.read.Load, from.size())()
 		if err := a.checkRoom(t, from.base, 0); err != nil {
 			return err

@@ -9,6 +9,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
@@ -125,5 +126,31 @@ func TestRestore_RevokesTheLocksOfAnImportedFile(t *testing.T) {
 		if err != nil || got.Filled.ExpiredLeases != c.expired || got.Filled.Content.Keys != 4-c.expired {
 			t.Errorf("%s: got %+v, want %d expired leases: %v", name, got.Filled, c.expired, err)
 		}
+	}
+}
+
+// A new cluster's check only dates a revision. Reading the backup twice would delay a recovery.
+func TestCheck_DatesTheLastRevisionByTheEndOfTheArchive(t *testing.T) {
+	client, url := etcd(t)
+	a := newArchiver(t, url)
+	a.start(t)
+	last := put(t, client, "last")
+	a.stored(t, last)
+	a.end()
+	a.ends(t)
+	made, err := snapshot.Load(t.Context(), a.store, owner, a.bases(t)[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	check := a.task
+	check.Kind, check.Name, check.Restore = task.Check, made.Name, &task.Restore{ID: "r", Latest: true}
+	latest, err := a.Do(t.Context(), check)
+	if err := errors.Join(err, a.store.Delete(t.Context(), made.Stored.Object)); err != nil {
+		t.Fatal(err)
+	}
+	check.Restore = &task.Restore{ID: "r", Revision: last, TimeOnly: true}
+	got, err := a.Do(t.Context(), check)
+	if err != nil || !got.Checked.Time.Equal(latest.Checked.Time) {
+		t.Errorf("got %+v, want the time of %+v: %v", got.Checked, latest.Checked, err)
 	}
 }

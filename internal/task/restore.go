@@ -25,6 +25,8 @@ type Restore struct {
 	// DataTime is until when the data was current, if the operator knows that. Agents that read an archive at different
 	// times could disagree.
 	DataTime time.Time `json:"dataTime,omitzero"`
+	// TimeOnly makes Check report the time of the data without reading the data.
+	TimeOnly bool `json:"timeOnly,omitempty"`
 	// BumpRevision is by how much the revision is raised at least, and RaiseTo the lowest that it may have then.
 	BumpRevision uint64 `json:"bumpRevision,omitempty"`
 	RaiseTo      int64  `json:"raiseTo,omitempty"`

@@ -153,6 +153,7 @@ func (r Target) Agent(key restoreplan.AgentKey, member string) jobs.Agent {
 	}
 	if member == "" {
 		r.addStoreInputs(&agent) // There are no volumes yet.
+		agent.Task.Restore.TimeOnly = r.Spec.Revision != 0
 		return agent
 	}
 	r.addMemberVolumes(&agent, member)

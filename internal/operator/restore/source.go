@@ -23,6 +23,7 @@ import (
 func (r *Reader) backupToRestore(ctx context.Context, built *Target, observed *Observed) error {
 	name := built.Spec.BackupRef.Name
 	observed.Backup = restoreplan.Backup{Name: name, ReadsArchive: built.ReadsArchive()}
+	observed.Backup.Undated = built.Spec.Revision != 0 && built.Cluster.EtcdCluster != nil && built.dataTime().IsZero()
 	if name == "" {
 		return r.ownArchive(ctx, built, observed)
 	}

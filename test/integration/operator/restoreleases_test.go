@@ -4,6 +4,7 @@ package operator
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -58,4 +59,38 @@ func TestRestoreAndRollback_ReviveNoLock(t *testing.T) {
 	s.settled()
 	s.lacks("lock")
 	s.holds("session", "holder")
+}
+
+// kubectl etcd recover puts the last archived revision into spec.bootstrap.
+func TestBootstrap_KeepsTheRenewedLeasesOfTheLastRevision(t *testing.T) {
+	t.Parallel()
+	const ttl = 55 // An idle archiver records once a minute that nothing has changed.
+	s := newScene(t)
+	s.operate()
+	store := s.store()
+	s.running(1, continuous(store))
+	s.keepsUp()
+	s.backup("location")
+	s.becomes("location", "Completed", "Complete", metav1.ConditionTrue)
+	defer s.putLeased("service", ttl)()
+	written := time.Now()
+	revision := s.member("demo-0").Header.Revision
+	from, cluster := s.archiveOf(store)
+	time.Sleep(ttl * time.Second)
+	s.eventually("the archive shows that the cluster is idle", patience, func() error {
+		if idle := s.archived(from, cluster, revision).CurrentUntil().Sub(written); idle < ttl*time.Second {
+			return fmt.Errorf("it ends %s after the write", idle)
+		}
+		return nil
+	})
+
+	recovered := s.demo(3, byDefault, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Bootstrap = &v1alpha1.BootstrapSpec{BackupRef: &v1alpha1.BackupReference{Name: "location"}}
+		spec.Bootstrap.Revision = revision
+	})
+	recovered.Name = "recovered"
+	s.create(recovered)
+	if status := s.restoreIs("recovered-bootstrap", "Completed").Status; status.Keys != 1 || status.ExpiredLeases != 0 {
+		t.Errorf("restored %d keys as of %s, and revoked %d leases", status.Keys, status.DataTime, status.ExpiredLeases)
+	}
 }

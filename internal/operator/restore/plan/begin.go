@@ -17,9 +17,9 @@ func (o Observation) begin(d *Decision) {
 	}
 	d.Report.ClusterUID, d.Report.EarlierClusterID, d.Report.StartedAt = c.UID, c.data(), reporting.TimeTo(o.Now)
 	o.divide(&d.Report)
-	// A cluster without data has nothing to lose, and needs no check. With spec.latest, the check finds the revision
-	// for all volumes, because the archive may grow while they are restored.
-	if o.Survivor == nil && (!c.AwaitsFirstData || o.Latest) {
+	// A cluster without data has nothing to lose. It needs a check only to find the end of the archive, which decides
+	// the latest revision and which leases expire. The archive may grow, so the agents of the volumes could disagree.
+	if o.Survivor == nil && (!c.AwaitsFirstData || o.Latest || o.Backup.Undated) {
 		o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, "Checking the data to restore")
 		d.RequeueAfter = immediately
 		return

@@ -172,6 +172,8 @@ type Backup struct {
 	// ReadsArchive reports whether an archive is restored, and ArchiveMoved that it now uses another store.
 	ReadsArchive, ArchiveMoved bool
 	Missing, Deleting          bool
+	// Undated reports that it is unknown until when the requested revision was current.
+	Undated bool
 	// OfOtherCluster reports that the backup names another cluster than the restore does.
 	OfOtherCluster bool
 	// Failed, Incomplete and Message are from its phase and its condition Complete.
