@@ -133,8 +133,14 @@ bench-recovery: ## Measure downtime and lost writes when members are lost, with 
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchRecovery -v -count 1 -timeout 60m
 
 .PHONY: bench-restore
-bench-restore: ## Time the phases and the outage of a restore and its rollback, or OPERATION=empty or large, against BASELINE=95b82d93 and a restore by hand. Needs zstd.
+bench-restore: ## Time the phases and the outage of a restore and its rollback, or OPERATION=empty, large or expired, against BASELINE=95b82d93 and a restore by hand. Needs zstd.
+ifneq ($(OPERATION),expired)
 	@OBJECT_STORE=1 hack/with-cluster.sh hack/bench-restore.sh "$(OPERATION)"
+endif
+ifeq ($(filter-out expired,$(OPERATION)),)
+	@hack/build.sh etcd/3.6 versitygw
+	@go test ./test/large -run TestExpiredKeys -expired 1000000 -v -count 1 -timeout 30m
+endif
 
 .PHONY: bench-migration
 bench-migration: ## Migrate a running StatefulSet by joining, and measure what its clients notice and the time for 1 GB.

@@ -60,7 +60,7 @@ func TestLarge(t *testing.T) {
 	if *gigabytes == 0 {
 		t.Skip("takes minutes, and disk space for four times the database: say how large it is to be by -gb")
 	}
-	b := newBench(t)
+	b := newBench(t, dataset{keys: int64(*gigabytes * 1e9 / float64(*valueSize)), valueSize: *valueSize})
 	wanted := strings.Split(*steps, ",")
 	for _, step := range []struct {
 		name    string
@@ -72,7 +72,7 @@ func TestLarge(t *testing.T) {
 	}
 }
 
-func newBench(t *testing.T) *bench {
+func newBench(t *testing.T, content dataset) *bench {
 	b := &bench{T: t, folder: t.TempDir(), mounted: map[string][]byte{}}
 	b.certificates = filepath.Join(b.folder, "certificates")
 	if err := os.Mkdir(b.stored(), 0o750); err != nil {
@@ -89,16 +89,16 @@ func newBench(t *testing.T) *bench {
 	if *onVolume {
 		b.asked.Store = task.Store{Folder: new(string)}
 	}
-	b.keys = int64(*gigabytes * 1e9 / float64(*valueSize))
+	b.keys = content.keys
 	peer := "http://" + loopback.FreeAddress(t)
 	began := time.Now()
-	data := makeData(t, minor, peer, b.folder, b.keys, *valueSize)
+	data := makeData(t, minor, peer, b.folder, content)
 	b.member = etcdtest.Run(t, minor, etcdtest.Settings{Data: data, Peer: peer, Client: client, Flags: append([]string{
 		"--cert-file=" + b.certificates + "/tls.crt", "--key-file=" + b.certificates + "/tls.key",
 	}, quota...)})
 	b.serves(b.member)
 	b.asked.Members = []task.Member{{Name: "alone", URL: b.member.Endpoint}}
-	b.Logf("%d keys with %d bytes each are there after %.1f s", b.keys, *valueSize, time.Since(began).Seconds())
+	b.Logf("%d keys with %d bytes each are there after %.1f s", b.keys, content.valueSize, time.Since(began).Seconds())
 	return b
 }
 
