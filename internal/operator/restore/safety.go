@@ -57,6 +57,7 @@ func (r *Reader) readSafety(ctx context.Context, built Target, o *Observed, name
 		Failed:        backup.Status.Phase == v1alpha1.BackupPhaseFailed,
 		Waits:         waits,
 		Message:       complete.Message,
+		CreatedAt:     backup.CreationTimestamp.Time,
 		Revision:      backup.Status.Revision,
 		InSourceStore: backup.Spec.Store != nil,
 		Archived:      archived,

@@ -105,6 +105,7 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 		DataDiffers: status.DataCheck != nil && status.DataCheck.Differs, Revision: c.Lifecycle().RestoredRevision(), RequiresPlacement: RequiresPlacement(c),
 	}
 	seen.Name = c.Name
+	seen.DBSize = reporting.ValueOf(status.DBSize)
 	seen.Version = Target{Cluster: c}.Version()
 	seen.Migrating = c.Lifecycle().Migrating()
 	seen.MigrationConfirmed = seen.Migrating && c.Spec.Migration.Stage == v1alpha1.MigrationConfirm

@@ -105,6 +105,8 @@ type Cluster struct {
 	Exists bool
 	// Name is its name, and Version the version of etcd that its members run, or will run.
 	Name, Version string
+	// DBSize is the size of its largest database in bytes.
+	DBSize int64
 	// Migrating reports whether it is taking over another etcd, and MigrationConfirmed that this cannot be aborted.
 	Migrating, MigrationConfirmed bool
 	// EncryptionUnset reports that it has a store, and that the user has not chosen whether to encrypt its backups.
@@ -202,6 +204,7 @@ type Safety struct {
 	Waits         bool
 	Foreign       bool
 	Name, Message string
+	CreatedAt     time.Time
 	// Revision is the revision of the backup, and Archived reports that the archive has the later ones.
 	Revision int64
 	Archived bool

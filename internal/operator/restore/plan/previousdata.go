@@ -8,44 +8,50 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// withoutPreviousData returns the members on whose volumes an agent has found no previous data, or whose PVCs were
-// deleted since.
-func (o Observation) withoutPreviousData() []string {
-	if o.hadNoData() {
-		return nil
+// lacksPreviousData reports whether an agent has found no previous data on a member's volumes, or whether its PVCs
+// were deleted.
+func (o Observation) lacksPreviousData(member string) bool {
+	lacks := slices.Contains(o.Recorded.WithoutPreviousData, member)
+	for _, kind := range []Kind{Fill, RollBack} {
+		filled := o.Agents[AgentKey{kind, slices.Index(o.Recorded.Members, member)}].Filled
+		lacks = lacks || (filled != nil && filled.NoPreviousData)
 	}
-	return o.membersWhere(func(i int, member string) bool {
-		lacks := slices.Contains(o.Recorded.WithoutPreviousData, member)
-		for _, kind := range []Kind{Fill, RollBack} {
-			filled := o.Agents[AgentKey{kind, i}].Filled
-			lacks = lacks || (filled != nil && filled.NoPreviousData)
+	return lacks || o.Claims[member].Missing || o.Claims[member].Terminating
+}
+
+// previousMembers divides the members from before the restore, except for lost ones, by whether their data remains.
+func (o Observation) previousMembers() (keeping, lacking []string) {
+	for _, member := range slices.Concat(o.Recorded.Members, o.Recorded.LeftBehind) {
+		switch {
+		case o.hadNoData(), member == o.Recorded.NewMember, o.isLost(member):
+		case o.lacksPreviousData(member):
+			lacking = append(lacking, member)
+		default:
+			keeping = append(keeping, member)
 		}
-		pvc := o.Claims[member]
-		return member != o.Recorded.NewMember && (lacks || pvc.Missing || pvc.Terminating)
-	})
+	}
+	return keeping, lacking
 }
 
 // previousDataRemains checks that a rollback would return the cluster to the state that it had. The user can accept a
 // rollback to a minority by listing the other members in spec.leaveBehind.
 func previousDataRemains(o Observation) Blocker {
 	r := o.Recorded
-	lacking := o.withoutPreviousData()
+	keeping, lacking := o.previousMembers()
 	if len(lacking) == 0 {
 		return Blocker{}
 	}
-	keeping := o.membersWhere(func(_ int, member string) bool {
-		return member != r.NewMember && !slices.Contains(lacking, member)
-	})
-	unaccepted := slices.ContainsFunc(lacking, func(member string) bool { return !o.doesWithout(RollBack, member) })
-	learners := int(r.EarlierLearners) // They are assumed to be among the members that keep their data.
-	hasQuorum := len(keeping)-learners >= state.Quorum(len(r.Members)+len(r.LeftBehind)-learners)
-	switch {
-	case len(keeping) == 0 && len(r.LeftBehind) == 0:
+	if len(keeping) == 0 {
 		return Blocker{Reason: previousDataGone, Members: lacking}
-	case unaccepted && !r.EarlierQuorumLost && !hasQuorum:
-		return Blocker{Reason: previousQuorumGone, Members: lacking}
 	}
-	return Blocker{}
+	accepted := !slices.ContainsFunc(lacking, func(member string) bool { return !o.doesWithout(RollBack, member) })
+	reachable := slices.DeleteFunc(keeping, func(member string) bool { return slices.Contains(r.LeftBehind, member) })
+	learners := int(r.EarlierLearners) // They are assumed to be among the members that keep their data.
+	hasQuorum := len(reachable)-learners >= state.Quorum(len(r.Members)+len(r.LeftBehind)-learners)
+	if hasQuorum || accepted || r.EarlierQuorumLost {
+		return Blocker{}
+	}
+	return Blocker{Reason: previousQuorumGone, Members: lacking}
 }
 
 // noRollback returns why the restored data cannot be replaced by the previous data, or "".

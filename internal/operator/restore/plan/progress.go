@@ -24,7 +24,7 @@ const (
 	// rollBackLimit is how long it takes to give a cluster back what it had, if nothing is in the way: members stop, and folders are renamed.
 	rollBackLimit = 3 * time.Minute
 	// confirmLimit is how long a restore tries to delete the previous data.
-	confirmLimit = 3 * time.Minute
+	confirmLimit = 2 * time.Minute
 )
 
 // progress records how much of the backup the agents have read, and when that last grew. All volumes are filled with the same.

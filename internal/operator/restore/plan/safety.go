@@ -29,7 +29,7 @@ func (o Observation) backUp(d *Decision) {
 		if s.Waits {
 			reason = v1alpha1.ReasonWaiting
 		}
-		message := fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, s.Message)
+		message := fmt.Sprintf("Waiting for the safety backup %s: %s", s.Name, o.progressOf(s))
 		o.report(d, v1alpha1.RestorePhaseBackingUp, reason, message)
 	}
 }
@@ -81,9 +81,10 @@ func (o Observation) backUpDiscarded(d *Decision) {
 	}
 	reason := v1alpha1.ReasonRollingBack
 	message := "backing up the current data as EtcdBackup " + s.Name
-	if o.discardedBackupIsStuck() {
+	if o.discardedBackupIsStuck() || o.isOverdue(s) {
 		reason = v1alpha1.ReasonRestoreBlocked
-		message += ": " + s.Message + ". Delete it to retry, or run: " + o.Namespace.RollBackWithoutBackup(o.Name)
+		skip := o.Namespace.RollBackWithoutBackup(o.Name)
+		message += ": " + o.progressOf(s) + ". Delete it to retry, or run: " + skip
 	}
 	o.report(d, v1alpha1.RestorePhaseRollingBack, reason, o.Recorded.judged(message))
 }
@@ -95,4 +96,24 @@ func (s Safety) cancellation() []Action {
 		return nil
 	}
 	return []Action{DeleteBackup{s.Name}}
+}
+
+// A backup's agent does not report its progress, and retries a store that does not respond for minutes. So a backup
+// counts as overdue after backupPatience, plus the time to upload the database at slowestUpload bytes a second.
+const (
+	backupPatience = 90 * time.Second
+	slowestUpload  = 10 << 20
+)
+
+func (o Observation) isOverdue(s Safety) bool {
+	limit := backupPatience + time.Duration(o.Cluster.DBSize/slowestUpload)*time.Second
+	return s.Exists && !s.CreatedAt.IsZero() && o.lastsFor(s.CreatedAt) >= limit
+}
+
+// progressOf describes a backup that has not finished.
+func (o Observation) progressOf(s Safety) string {
+	if o.isOverdue(s) && !s.Failed && !s.Waits {
+		return s.Message + "; it is overdue, so check that its store responds"
+	}
+	return s.Message
 }

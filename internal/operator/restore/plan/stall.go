@@ -31,7 +31,7 @@ func (o Observation) reportStall(d *Decision) {
 
 // canCancel reports whether a rollback would return to the previous data. It would delete a survivor's terminating PVC.
 func (o Observation) canCancel() bool {
-	losesSurvivor := o.Survivor != nil && len(o.withoutPreviousData()) > 0
+	losesSurvivor := o.Survivor != nil && slices.ContainsFunc(o.Recorded.Members, o.lacksPreviousData)
 	return !o.hadNoData() && (!o.hasBegun() || (previousDataRemains(o).IsZero() && !losesSurvivor))
 }
 
@@ -43,7 +43,7 @@ func (o Observation) isStuck(r Report) bool {
 	case v1alpha1.RestorePhaseChecking:
 		return o.agentsAreStuck(Check)
 	case v1alpha1.RestorePhaseBackingUp:
-		return late(r.ProgressedAt) // It is set only while the restore waits.
+		return late(r.ProgressedAt) || o.isOverdue(o.Safety) // That time is set only while the restore waits.
 	case v1alpha1.RestorePhaseStopping:
 		return late(r.ProgressedAt) || (o.Cluster.StoppedFor == o.Name && late(r.StoppedAt))
 	case v1alpha1.RestorePhaseFilling:

@@ -220,8 +220,10 @@ func (w *world) do(action Action) {
 		w.HasFinalizer, w.gone = false, w.Deleting
 	case BackUp:
 		w.Safety.Exists, w.Safety.Complete = true, true
+		w.Safety.CreatedAt = w.Now
 	case BackUpDiscarded:
 		w.Discarded.Exists = true
+		w.Discarded.CreatedAt = w.Now
 	case DeleteBackup:
 		for _, backup := range []*Safety{&w.Safety, &w.Discarded} {
 			if backup.Name == a.Name {
