@@ -153,6 +153,18 @@ func startVerdict(o restore.Observed) (waits, refuses string) {
 	return blocker.Message(), ""
 }
 
+func TestObserve_KnowsTheRevisionOfARollbackThatNeverServed(t *testing.T) {
+	earlier := readertest.RestoreMade("earlier", "demo", 0, v1alpha1.RestorePhaseFailed)
+	earlier.Status.RaisedTo = 5_000_000_000
+	s := readertest.BackedUp().Add(readertest.AGoodBackup(), earlier)
+	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) {
+		r.Status.Phase = v1alpha1.RestorePhaseStopping
+	}))
+	if o.Cluster.Revision != earlier.Status.RaisedTo {
+		t.Errorf("the highest known revision is %d", o.Cluster.Revision)
+	}
+}
+
 // encrypts has the cluster name a Secret for the private key of its backups.
 func encrypts(s *readertest.Situation, secret string) *readertest.Situation {
 	s.Cluster.Spec.Backup.Encryption = &v1alpha1.BackupEncryption{Recipients: []string{"age1"}, IdentitySecret: &v1alpha1.SecretName{Name: secret}}

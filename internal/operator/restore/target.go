@@ -73,6 +73,13 @@ func (r *Reader) beforeStop(ctx context.Context, c resources.Cluster, observed *
 		observed.Endpoints = r.Endpoints(ctx, r.Reader, c)
 		observed.Cluster.Revision = max(observed.Cluster.Revision, etcd.HighestRevision(ctx, observed.Endpoints))
 	}
+	if phase == v1alpha1.RestorePhaseStopping {
+		rolledBack, err := r.revisionOfRollbacks(ctx, c)
+		if err != nil {
+			return err
+		}
+		observed.Cluster.Revision = max(observed.Cluster.Revision, rolledBack)
+	}
 	if revives {
 		observed.Cluster.QuorumAnswers = r.Etcd.Observe(ctx, observed.Endpoints).List.Known
 	}
@@ -154,6 +161,18 @@ func (r *Reader) revisionBefore(ctx context.Context, c resources.Cluster) (highe
 	for i := range all {
 		if restore := &all[i]; restore.Status.ClusterUID != string(c.UID) {
 			highest = max(highest, restore.Status.Revision, restore.Status.RaisedTo)
+		}
+	}
+	return highest, err
+}
+
+// revisionOfRollbacks returns the highest revision that a finished restore has written to the volumes. If the cluster
+// has had no quorum since a rollback, no member has reported that revision, and it may be ahead of the clock.
+func (r *Reader) revisionOfRollbacks(ctx context.Context, c resources.Cluster) (highest int64, err error) {
+	all, err := kube.Restores(ctx, r.Cache, c.Namespace, kube.RestoresByCluster, c.Name)
+	for i := range all {
+		if status := &all[i].Status; status.Phase.Finished() {
+			highest = max(highest, status.RaisedTo)
 		}
 	}
 	return highest, err

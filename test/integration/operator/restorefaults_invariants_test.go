@@ -200,6 +200,9 @@ func (u *restoreUser) checkBackups() {
 		if strings.HasSuffix(backup.Name, task.DiscardedSuffix) {
 			want, promise = u.restored, "discarded"
 			savedWrites = true
+			if u.confirmed {
+				want.revision = 0 // The rollback was canceled after its backup, and has discarded nothing.
+			}
 		}
 		if backup.Status.ClusterID != want.clusterID || backup.Status.Revision < want.revision {
 			guarantee.Violated(u, "EtcdBackup %s is complete, but lacks the %s data: "+

@@ -141,7 +141,7 @@ func (u *restoreUser) react(restore *v1alpha1.EtcdRestore) bool {
 		}
 		u.decide()
 		return true
-	case restored && restore.Spec.Completion == v1alpha1.CompleteByRollBack:
+	case restored && restore.Spec.Completion == v1alpha1.CompleteByRollBack && isStalled(restore):
 		u.checkRefusedRollback(restore)
 		u.mustRun(kubectl.Namespace(u.namespace).ConfirmRestore(u.name))
 		return true
