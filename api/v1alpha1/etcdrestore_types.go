@@ -309,6 +309,13 @@ type EtcdRestoreStatus struct {
 	// +optional
 	EarlierLearners int32 `json:"earlierLearners,omitempty"`
 
+	// Learners lists the members that were learners when the cluster stopped.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=63
+	// +optional
+	Learners []string `json:"learners,omitempty"`
+
 	// EarlierQuorumLost reports that the cluster had no quorum when it stopped.
 	// +optional
 	EarlierQuorumLost bool `json:"earlierQuorumLost,omitempty"`

@@ -102,7 +102,7 @@ type StoredData struct {
 	TokenType AuthTokenType `json:"tokenType,omitempty"`
 }
 
-// Lineage is whether a cluster continues an earlier one with its name.
+// Lineage reports whether a cluster continues an earlier one with its name.
 //
 // +kubebuilder:validation:Enum=New;Continued
 type Lineage string

@@ -1690,6 +1690,11 @@ func (in *EtcdRestoreStatus) DeepCopyInto(out *EtcdRestoreStatus) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.Learners != nil {
+		in, out := &in.Learners, &out.Learners
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.WithoutPreviousData != nil {
 		in, out := &in.WithoutPreviousData, &out.WithoutPreviousData
 		*out = make([]string, len(*in))

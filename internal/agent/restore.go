@@ -172,7 +172,7 @@ func (a Agent) rollBack(ctx context.Context, t task.Task) (task.Result, error) {
 	if err := snapshot.RollBack(ctx, target); err != nil {
 		return task.Result{}, err
 	}
-	if !target.HasData() {
+	if !target.HasPreviousData() {
 		return task.Result{Filled: &task.Filled{NoPreviousData: true}}, nil
 	}
 	expired, err := snapshot.Advance(target, t.Restore.Age(t.Restore.DataTime))

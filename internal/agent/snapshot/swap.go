@@ -48,14 +48,6 @@ func (t Target) Earlier() (data, wal string) {
 	return all[0].live, all[1].live
 }
 
-// KeptPreviousData reports whether [Swap] has moved a database aside, and its WAL if that has a volume of its own.
-func (t Target) KeptPreviousData() bool {
-	return exists(databaseOf(t.dataFolder(t.Data).aside)) && (t.WAL == "" || exists(t.dataFolder(t.WAL).aside))
-}
-
-// HasData reports whether a database is in the place where etcd expects it.
-func (t Target) HasData() bool { return exists(databaseOf(t.Data)) }
-
 func (t Target) markerPath() string { return filepath.Join(t.Staging(), "filled.json") }
 
 // Swap puts what was prepared into the place of what is there, which is moved aside. It can be repeated: killed between any two

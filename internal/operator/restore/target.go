@@ -130,6 +130,7 @@ func (r *Reader) clusterToRestore(ctx context.Context, c resources.Cluster) (res
 		seen.Members = append(seen.Members, m.Name)
 		if m.Role == state.RoleLearner {
 			seen.Learners++
+			seen.LearnerNames = append(seen.LearnerNames, m.Name)
 		}
 		seen.Serves = seen.Serves || catalog.GivesSnapshots(*m)
 		seen.Revision = max(seen.Revision, m.Revision)

@@ -122,7 +122,7 @@ type Cluster struct {
 	ExpectsEmptyStore bool
 	// ActiveRestore is the EtcdRestore that it waits for, if it does.
 	ActiveRestore ActiveRestore
-	// Lineage is whether the cluster has or awaits the data of an earlier one with its name.
+	// Lineage reports whether the cluster has or awaits the data of an earlier one with its name.
 	Lineage v1alpha1.Lineage
 	// FrozenFor is the EtcdRestore that has had etcd refuse writes by the alarm CORRUPT for no member, so that all members stop with the same keys. It is empty if
 	// another alarm is raised.

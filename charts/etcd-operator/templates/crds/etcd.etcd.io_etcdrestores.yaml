@@ -831,6 +831,15 @@ spec:
                   whole WAL is applied.
                 format: int64
                 type: integer
+              learners:
+                description: Learners lists the members that were learners when the
+                  cluster stopped.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               leasesExpiredAt:
                 description: |-
                   LeasesExpiredAt is when the age of the data was measured. Leases with a shorter TTL are revoked with their keys. It is unset

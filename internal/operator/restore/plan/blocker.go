@@ -7,7 +7,7 @@ type Blocker struct {
 	Reason BlockerReason
 	// Name is the object that blocks the step, and Other a second one, as the message of the reason describes.
 	Name, Other string
-	// Namespace is that of the EtcdRestore, if the message has a command for it.
+	// Namespace is the EtcdRestore's namespace, if the message has a command for it.
 	Namespace kubectl.Namespace
 	// Members are the members that block the step, or the ones to choose from.
 	Members []string

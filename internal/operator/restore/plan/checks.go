@@ -36,7 +36,7 @@ var startChecks = []check{
 
 // stopChecks run immediately before the members stop, which may be hours after the start.
 var stopChecks = []check{
-	dataIsUnchanged, // The safety backup and the rollback would be those of other data.
+	dataIsUnchanged, // The safety backup and the rollback would be for other data.
 	isStillNeeded,
 	quorumLossIsCertain,
 	nodesAreReachable,

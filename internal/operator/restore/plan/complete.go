@@ -29,7 +29,7 @@ func (o Observation) awaitCompletion(d *Decision) {
 	if o.Completion == RollBackNow {
 		reason = v1alpha1.ReasonRestoreBlocked
 		if previousDataRemains(o).Reason == previousQuorumGone {
-			kept += ". To roll back regardless, list the members without it in spec.leaveBehind"
+			kept += ". To roll back to a cluster without a quorum, list the members without it in spec.leaveBehind"
 		}
 	}
 	if o.Recorded.NoRollback != "" {

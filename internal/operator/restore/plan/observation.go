@@ -134,6 +134,8 @@ type Cluster struct {
 	// Members are those that it has, or is to begin with. Learners is how many of them have no vote.
 	Members  []string
 	Learners int
+	// LearnerNames lists those members.
+	LearnerNames []string
 	// Revision is the highest that its members were seen to have, or that a restore has given it: that may have been rolled back.
 	Revision int64
 	// Serves is whether a voter can be asked for a backup, and Available whether clients are served.
@@ -214,8 +216,8 @@ type Safety struct {
 
 // Claim is the state of a member's claims.
 type Claim struct {
-	// Missing is whether one of them does not exist, or was recreated after the members had started.
-	// Terminating is whether one is being deleted.
+	// Missing reports whether one of them does not exist, or was recreated after the members had started.
+	// Terminating reports whether one is being deleted.
 	Missing, Terminating bool
 	// Unbound reports whether one of them has no volume yet.
 	Unbound bool

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -19,11 +20,12 @@ func (o Observation) lacksPreviousData(member string) bool {
 	return lacks || o.Claims[member].Missing || o.Claims[member].Terminating
 }
 
-// previousMembers divides the members from before the restore, except for lost ones, by whether their data remains.
-func (o Observation) previousMembers() (keeping, lacking []string) {
+// previousVoters divides the voters from before the restore, except for lost ones, by whether their data remains.
+func (o Observation) previousVoters() (keeping, lacking []string) {
 	for _, member := range slices.Concat(o.Recorded.Members, o.Recorded.LeftBehind) {
 		switch {
 		case o.hadNoData(), member == o.Recorded.NewMember, o.isLost(member):
+		case slices.Contains(o.Recorded.Learners, member):
 		case o.lacksPreviousData(member):
 			lacking = append(lacking, member)
 		default:
@@ -36,8 +38,7 @@ func (o Observation) previousMembers() (keeping, lacking []string) {
 // previousDataRemains checks that a rollback would return the cluster to the state that it had. The user can accept a
 // rollback to a minority by listing the other members in spec.leaveBehind.
 func previousDataRemains(o Observation) Blocker {
-	r := o.Recorded
-	keeping, lacking := o.previousMembers()
+	keeping, lacking := o.previousVoters()
 	if len(lacking) == 0 {
 		return Blocker{}
 	}
@@ -45,13 +46,32 @@ func previousDataRemains(o Observation) Blocker {
 		return Blocker{Reason: previousDataGone, Members: lacking}
 	}
 	accepted := !slices.ContainsFunc(lacking, func(member string) bool { return !o.doesWithout(RollBack, member) })
-	reachable := slices.DeleteFunc(keeping, func(member string) bool { return slices.Contains(r.LeftBehind, member) })
-	learners := int(r.EarlierLearners) // They are assumed to be among the members that keep their data.
-	hasQuorum := len(reachable)-learners >= state.Quorum(len(r.Members)+len(r.LeftBehind)-learners)
-	if hasQuorum || accepted || r.EarlierQuorumLost {
+	if o.previousQuorumRemains() || accepted || o.Recorded.EarlierQuorumLost {
 		return Blocker{}
 	}
 	return Blocker{Reason: previousQuorumGone, Members: lacking}
+}
+
+// previousQuorumRemains reports whether a majority of the previous voters would run after a rollback.
+func (o Observation) previousQuorumRemains() bool {
+	r := o.Recorded
+	keeping, _ := o.previousVoters()
+	running := slices.DeleteFunc(keeping, func(member string) bool {
+		return slices.Contains(r.LeftBehind, member) || o.doesWithout(RollBack, member)
+	})
+	return len(running) >= state.Quorum(len(r.Members)+len(r.LeftBehind)-len(r.Learners))
+}
+
+// quorumAdvice is appended to the result of a rollback from which the user has excluded a majority.
+func (o Observation) quorumAdvice() string {
+	excluded := slices.ContainsFunc(o.Recorded.Members, func(member string) bool {
+		return slices.Contains(o.LeaveBehind, member)
+	})
+	if !excluded || o.Recorded.EarlierQuorumLost || o.previousQuorumRemains() {
+		return ""
+	}
+	return ". The remaining members have no quorum. Once the cluster reports QuorumLost, run " +
+		kubectl.Cluster(string(o.Namespace), o.Cluster.Name).RestoreSurvivor()
 }
 
 // noRollback returns why the restored data cannot be replaced by the previous data, or "".

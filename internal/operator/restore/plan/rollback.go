@@ -59,7 +59,7 @@ func (o Observation) finishRollBack(d *Decision) {
 		d.Report.Loss = "" // The writes after the safety backup have returned.
 	}
 	message := "rolled back to the previous data" + o.writtenSince() + r.expiredLeases() + o.notRaised() +
-		o.revivedLeases() + o.lostNote()
+		o.revivedLeases() + o.lostNote() + o.quorumAdvice()
 	o.finish(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, r.judged(message))
 }
 
@@ -125,7 +125,7 @@ func (o Observation) rollBackVolumes(d *Decision) {
 				d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
 			}
 		}
-		_, d.Report.WithoutPreviousData = o.previousMembers()
+		_, d.Report.WithoutPreviousData = o.previousVoters()
 		d.resume(o.resumeActions(o.Recorded.EarlierClusterID))
 		o.reportRollBack(d, "starting the members with the previous data")
 	}

@@ -52,6 +52,7 @@ func (o Observation) stopCluster(d *Decision) {
 func (o Observation) recordCluster(r *Report) {
 	if c := o.Cluster; len(c.Members) > 0 && c.ClusterID == o.Recorded.EarlierClusterID {
 		o.divide(r)
+		r.Learners = c.LearnerNames
 		r.EarlierLearners = int32(c.Learners) //nolint:gosec // At most 16 members.
 	}
 	r.RaisedTo = max(o.Recorded.RaisedTo, o.unseenRevision())

@@ -167,7 +167,7 @@ func (w *world) settleCluster() {
 		return
 	}
 	empty := func(member string) bool { return w.volumes[member] == "" && !w.Claims[member].LeftBehind }
-	if len(slices.DeleteFunc(slices.Clone(c.Members), empty)) < state.Quorum(len(c.Members)) {
+	if len(slices.DeleteFunc(slices.Clone(c.Members), empty)) < state.Quorum(len(c.Members)-c.Learners) {
 		c.Serves, c.Available, c.QuorumLost = false, false, true
 		return
 	}
@@ -181,7 +181,7 @@ func (w *world) settleCluster() {
 		w.Errorf("what the restore rests on is carried out in %s", w.Recorded.Phase)
 	}
 	for member, data := range w.volumes {
-		if data == "" && slices.Contains(w.Recorded.WithoutPreviousData, member) {
+		if data == "" && (w.lacksPreviousData(member) || slices.Contains(c.LearnerNames, member)) {
 			continue // It does not start, and the cluster replaces it.
 		}
 		if _, lags := w.lagging[member]; lags && data == before && w.served() && w.Recorded.RaisedTo > 0 {
