@@ -1103,7 +1103,7 @@ spec:
                 description: |-
                   Bootstrap is the initial data of a new cluster, which is empty by default. It can be corrected until the cluster has its
                   data, and removed afterwards. If PVCs of an earlier cluster exist, the cluster waits until you remove
-                  this field or those PVCs, unless spec.backup.initialData is Latest.
+                  this field or those PVCs.
                 properties:
                   backupRef:
                     description: BackupRef is the EtcdBackup to bootstrap from.

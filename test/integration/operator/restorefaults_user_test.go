@@ -235,7 +235,7 @@ func (u *restoreUser) followAdvice(restore *v1alpha1.EtcdRestore) bool {
 		return false
 	}
 	u.Logf("setting %s to %v", field, members)
-	u.patch(restore.DeepCopy(), fmt.Sprintf(`{"spec":{"leaveBehind":["%s"]}}`, strings.Join(members, `","`)))
+	u.patch(restore.DeepCopy(), `{"spec":{"leaveBehind":["`+strings.Join(members, `","`)+`"]}}`)
 	return true
 }
 
@@ -246,7 +246,7 @@ func (u *restoreUser) followClusterAdvice() {
 	cluster := u.cluster()
 	degraded := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionDegraded)
 	match := advisedReplacement.FindStringSubmatch(degraded.Message)
-	if match != nil && cluster.Annotations[v1alpha1.AnnotationReplaceMembers] != match[1] {
+	if len(match) > 1 && cluster.Annotations[v1alpha1.AnnotationReplaceMembers] != match[1] {
 		u.Logf("replacing %s", match[1])
 		u.annotate(v1alpha1.AnnotationReplaceMembers, match[1])
 	}

@@ -38,7 +38,7 @@ func applyCompleteStatus(t *testing.T, stored *unstructured.Unstructured, more .
 	applied.SetGroupVersionKind(stored.GroupVersionKind())
 	applied.SetNamespace(stored.GetNamespace())
 	applied.SetName(stored.GetName())
-	options := append(more, client.FieldOwner(naming.FieldManager), client.ForceOwnership)
+	options := append(slices.Clone(more), client.FieldOwner(naming.FieldManager), client.ForceOwnership)
 	return api().Status().Apply(t.Context(), client.ApplyConfigurationFromUnstructured(applied), options...)
 }
 

@@ -86,7 +86,7 @@ func (o Observation) fillVolumes(d *Decision) {
 		d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonRestoredWithoutAuth, Message: "The restored data is open to all clients: " + authDisabled})
 	}
 	o.recordFreeze(&d.Report)
-	_, d.Report.WithoutPreviousData = o.previousVoters()
+	_, d.Report.WithoutPreviousData = o.previousMembers()
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
 	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 	d.RequeueAfter = immediately

@@ -47,7 +47,8 @@ func (o Observation) keepsMajority(members []string, learners int, lost []string
 	for _, member := range members {
 		gone := o.isLost(member) || o.isUnreachable(member) || o.Places[member].Doomed || o.Claims[member].Missing
 		if o.Recorded.Phase == v1alpha1.RestorePhaseRollingBack && !o.Recorded.EarlierQuorumLost {
-			gone = gone || slices.Contains(o.Recorded.WithoutPreviousData, member)
+			isVoter := !slices.Contains(o.Recorded.Learners, member) // Learners are already subtracted.
+			gone = gone || (isVoter && slices.Contains(o.Recorded.WithoutPreviousData, member))
 		}
 		if !gone && !slices.Contains(lost, member) && !slices.Contains(o.Recorded.LeftBehind, member) {
 			voters++

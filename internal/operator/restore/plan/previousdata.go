@@ -20,12 +20,11 @@ func (o Observation) lacksPreviousData(member string) bool {
 	return lacks || o.Claims[member].Missing || o.Claims[member].Terminating
 }
 
-// previousVoters divides the voters from before the restore, except for lost ones, by whether their data remains.
-func (o Observation) previousVoters() (keeping, lacking []string) {
+// previousMembers divides the members from before the restore, except for lost ones, by whether their data remains.
+func (o Observation) previousMembers() (keeping, lacking []string) {
 	for _, member := range slices.Concat(o.Recorded.Members, o.Recorded.LeftBehind) {
 		switch {
 		case o.hadNoData(), member == o.Recorded.NewMember, o.isLost(member):
-		case slices.Contains(o.Recorded.Learners, member):
 		case o.lacksPreviousData(member):
 			lacking = append(lacking, member)
 		default:
@@ -38,7 +37,7 @@ func (o Observation) previousVoters() (keeping, lacking []string) {
 // previousDataRemains checks that a rollback would return the cluster to the state that it had. The user can accept a
 // rollback to a minority by listing the other members in spec.leaveBehind.
 func previousDataRemains(o Observation) Blocker {
-	keeping, lacking := o.previousVoters()
+	keeping, lacking := o.previousMembers()
 	if len(lacking) == 0 {
 		return Blocker{}
 	}
@@ -55,9 +54,10 @@ func previousDataRemains(o Observation) Blocker {
 // previousQuorumRemains reports whether a majority of the previous voters would run after a rollback.
 func (o Observation) previousQuorumRemains() bool {
 	r := o.Recorded
-	keeping, _ := o.previousVoters()
+	keeping, _ := o.previousMembers()
 	running := slices.DeleteFunc(keeping, func(member string) bool {
-		return slices.Contains(r.LeftBehind, member) || o.doesWithout(RollBack, member)
+		isLearner := slices.Contains(r.Learners, member)
+		return isLearner || slices.Contains(r.LeftBehind, member) || o.doesWithout(RollBack, member)
 	})
 	return len(running) >= state.Quorum(len(r.Members)+len(r.LeftBehind)-len(r.Learners))
 }
@@ -70,7 +70,7 @@ func (o Observation) quorumAdvice() string {
 	if !excluded || o.Recorded.EarlierQuorumLost || o.previousQuorumRemains() {
 		return ""
 	}
-	return ". The remaining members have no quorum. Once the cluster reports QuorumLost, run " +
+	return ". If the cluster reports QuorumLost without the members in spec.leaveBehind, run " +
 		kubectl.Cluster(string(o.Namespace), o.Cluster.Name).RestoreSurvivor()
 }
 

@@ -125,7 +125,7 @@ func (o Observation) rollBackVolumes(d *Decision) {
 				d.Report.ExpiredLeases = max(d.Report.ExpiredLeases, agent.Filled.ExpiredLeases)
 			}
 		}
-		_, d.Report.WithoutPreviousData = o.previousVoters()
+		_, d.Report.WithoutPreviousData = o.previousMembers()
 		d.resume(o.resumeActions(o.Recorded.EarlierClusterID))
 		o.reportRollBack(d, "starting the members with the previous data")
 	}

@@ -44,10 +44,10 @@ func (o Observation) awaitAvailability(d *Decision) {
 	hopeless := o.Cluster.QuorumLost || o.Cluster.Paused
 	blocked := waited >= idleLimit || (hopeless && waited >= BlockedAfter)
 	switch noRollback := o.Recorded.NoRollback; {
+	case noRollback != "" && o.Completion == ConfirmNow && waited >= BlockedAfter && !o.agentsRemain(Fill):
+		o.confirmUnverified(d, "the cluster was not available")
 	case !blocked || o.hadNoData():
 		o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, message)
-	case noRollback != "" && o.Completion == ConfirmNow && !o.agentsRemain(Fill):
-		o.confirmUnverified(d, "the cluster was not available")
 	case noRollback != "":
 		o.askUser(d, v1alpha1.ReasonRestoreBlocked, message+"; "+noRollback+". To end this restore, ")
 	default:
