@@ -55,8 +55,8 @@ type summary struct {
 	OutdatedClients []clientpods.OutdatedClient `json:"outdatedClients,omitempty"`
 	// UnconfirmedRestore is the EtcdRestore that waits for the user's confirmation. It is set only if one cluster is named.
 	UnconfirmedRestore string `json:"unconfirmedRestore,omitempty"`
-	// noRollback is why that restore cannot be rolled back.
-	noRollback string
+	// NoRollback is why that restore cannot be rolled back.
+	NoRollback string `json:"noRollback,omitempty"`
 	// OldestBackup and Archive bound what can be restored. NextBackup is the next scheduled one.
 	OldestBackup *metav1.Time            `json:"oldestBackup,omitempty"`
 	Archive      *v1alpha1.ArchiveStatus `json:"archive,omitempty"`
@@ -188,7 +188,7 @@ func summaries(ctx context.Context, k *cli.Client, names []string, selector stri
 		all[0].OutdatedClients = outdatedClients(ctx, k, naming.Of(&clusters.Items[0]))
 		if restore := unconfirmedRestore(ctx, k, &clusters.Items[0]); restore != nil {
 			all[0].UnconfirmedRestore = restore.Name
-			all[0].noRollback = restore.Status.NoRollback
+			all[0].NoRollback = restore.Status.NoRollback
 		}
 	}
 	return all, nil

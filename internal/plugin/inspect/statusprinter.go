@@ -110,8 +110,8 @@ func (p statusPrinter) cluster(s *summary) error {
 	if name := s.UnconfirmedRestore; name != "" {
 		commands := kubectl.Namespace(s.Namespace)
 		undo := "To undo it, run: " + commands.RollBackRestore(name)
-		if s.noRollback != "" {
-			undo = "It cannot be rolled back, because " + s.noRollback
+		if s.NoRollback != "" {
+			undo = "It cannot be rolled back, because " + s.NoRollback
 		}
 		row("Restore", fmt.Sprintf("EtcdRestore %s is waiting for confirmation, and blocks changes of the spec and "+
 			"other restores\nTo keep its data, run: %s\n%s", name, commands.ConfirmRestore(name), undo))

@@ -60,3 +60,16 @@ func TestStatus_GivesTheRealReasonForAMissingRPO(t *testing.T) {
 		}
 	}
 }
+
+func TestStatus_OffersNoRollbackWithoutPreviousData(t *testing.T) {
+	demo := plugintest.ClusterOf("demo", 1)
+	demo.Annotations = map[string]string{v1alpha1.AnnotationPinnedSpec: `{"restore":"undo"}`}
+	restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo"}}
+	restore.Spec.Completion = v1alpha1.CompleteManually
+	restore.Status = v1alpha1.EtcdRestoreStatus{Phase: v1alpha1.RestorePhaseRestored, NoRollback: "it is gone"}
+	output, err := run(t, plugintest.ClientWith(t, demo, restore), "status demo")
+	explains := strings.Contains(output, "It cannot be rolled back, because it is gone")
+	if err != nil || !explains || strings.Contains(output, "restore rollback") {
+		t.Errorf("got %v:\n%s", err, output)
+	}
+}
