@@ -87,7 +87,7 @@ func TestKeyRestore_AndPointInTimeWithoutAnEtcdBackup(t *testing.T) {
 	s.settled()
 	s.holds("/app/b", "good")
 	s.changeRestore("dry-run-false", v1alpha1.CompleteByRollBack)
-	s.restoreIs("dry-run-false", "RollingBack", "data was replaced meanwhile")
+	s.restoreIs("dry-run-false", "Failed", "Not rolled back", "data was replaced")
 	s.holds("/app/a", "good")
 }
 

@@ -42,8 +42,9 @@ func TestObjectsOfEarlierReleases(t *testing.T) {
 				kubectl(t, "create", "namespace", had.GetNamespace())
 			}
 			t.Run(release+" "+had.GetKind()+" "+had.GetName(), func(t *testing.T) {
-				// The API server prunes a removed field when it reads the object. a3958ff8 has removed this one.
+				// The API server prunes a removed field when it reads the object. These were removed.
 				unstructured.RemoveNestedField(had.Object, "status", "dropsRemovedUsers")
+				unstructured.RemoveNestedField(had.Object, "status", "firstAvailableAt")
 				made := had.DeepCopy()
 				made.SetResourceVersion("")
 				made.SetUID("")
