@@ -32,7 +32,7 @@ func TestReplay_MemoryIsBounded(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := openEmptyBase(t)
-			peak := heap.Peak(func() {
+			peak := heap.SteadyPeak(func() {
 				if err := errors.Join(playLeasedKeys(d, c.leases, c.deleted), d.finish()); err != nil {
 					t.Fatal(err)
 				}

@@ -102,7 +102,7 @@ func TestExpireLeases_MemoryIsBounded(t *testing.T) {
 				}
 			})
 			runtime.GC() // bbolt pools the pages that it has written, so they survive one collection.
-			peak := heap.Peak(func() {
+			peak := heap.SteadyPeak(func() {
 				if expired, err := revoke(member); err != nil || expired != leases {
 					t.Fatalf("%s: revoked %d of %d leases: %v", agent, expired, leases, err)
 				}

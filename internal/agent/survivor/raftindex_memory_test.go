@@ -19,7 +19,7 @@ import (
 
 // The WAL has 100 MB since the last snapshot, and a second leader has replaced half of its entries.
 func TestRaiseIndex_CopiesTheWALInBoundedMemory(t *testing.T) {
-	const entries, replacedFrom, floor, limit = 1000, 500, 1_000_000, 80 << 20
+	const entries, replacedFrom, floor, limit = 1000, 500, 1_000_000, 40 << 20
 	data := t.TempDir()
 	snapDir := filepath.Join(data, "member", "snap")
 	walDir := filepath.Join(data, "member", "wal")
@@ -50,8 +50,7 @@ func TestRaiseIndex_CopiesTheWALInBoundedMemory(t *testing.T) {
 		}
 	}))
 
-	// The peak includes garbage, of which there is more on a busy machine.
-	if peak := heap.Peak(func() { check(RaiseIndex(data, "", floor)) }); peak > limit {
+	if peak := heap.SteadyPeak(func() { check(RaiseIndex(data, "", floor)) }); peak > limit {
 		t.Errorf("the heap had %d MiB, and the limit is %d MiB", peak>>20, limit>>20)
 	}
 	log, err := readLog(walDir, floor)
