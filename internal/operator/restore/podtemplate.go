@@ -49,10 +49,14 @@ func (r Target) clusterFor(member string) resources.Cluster {
 	return c
 }
 
-// mountsWAL reports whether a member's StatefulSet has a PVC for the WAL, and the spec still describes that PVC.
-func (r Target) mountsWAL(member string) bool {
+// needsWALPVC reports whether the volumes are being restored, a member's StatefulSet has a PVC for the WAL, and the
+// spec still describes that PVC.
+func (r Target) needsWALPVC(member string) bool {
+	if r.Status.Phase != v1alpha1.RestorePhaseFilling || r.Cluster.Spec.Storage.WAL == nil {
+		return false
+	}
 	isWAL := func(pvc corev1.PersistentVolumeClaim) bool { return pvc.Name == naming.WALVolume }
-	return r.Cluster.Spec.Storage.WAL != nil && slices.ContainsFunc(r.Revisions, func(set resources.Revision) bool {
+	return slices.ContainsFunc(r.Revisions, func(set resources.Revision) bool {
 		return set.Name == member && slices.ContainsFunc(set.Spec.VolumeClaimTemplates, isWAL)
 	})
 }

@@ -584,3 +584,16 @@ func TestObserve_WhetherAMemberHasRunWithTheRestoredData(t *testing.T) {
 		}
 	}
 }
+
+func TestObserve_NoticesADeletedWALPVC(t *testing.T) {
+	s := readertest.BackedUp().Add(readertest.AGoodBackup())
+	s.Cluster.Spec.Storage.WAL = &v1alpha1.WALStorage{Size: new(resource.MustParse("1Gi"))}
+	s.Add(s.Workload(t, "demo-0"), s.Claim("demo-0"))
+	o := s.Restore(t, readertest.ARestore(func(r *v1alpha1.EtcdRestore) {
+		r.Status.Phase = v1alpha1.RestorePhaseFilling
+		r.Status.Members = []string{"demo-0"}
+	}))
+	if !o.Claims["demo-0"].Missing || !o.Target.SeparateWAL["demo-0"] {
+		t.Errorf("the WAL would be restored next to the data: %+v", o.Claims["demo-0"])
+	}
+}

@@ -266,8 +266,7 @@ func (r *Reader) claimsToRestore(ctx context.Context, built Target, observed *Ob
 			// Whether the log has a volume of its own was decided when the member was made.
 			known.Missing = known.Missing || volume == naming.DataVolume
 			if volume == naming.WALVolume {
-				filling := observed.Recorded.Phase == v1alpha1.RestorePhaseFilling
-				known.Missing = known.Missing || (filling && built.mountsWAL(member))
+				known.Missing = known.Missing || built.needsWALPVC(member)
 				built.SeparateWAL[member] = known.Missing && built.Cluster.Spec.Storage.WAL != nil
 			}
 			continue

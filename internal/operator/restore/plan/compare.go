@@ -41,23 +41,32 @@ func (o Observation) compare(d *Decision) {
 		d.Actions = append(d.Actions, StartAgent{AgentKey: key})
 	case agent.IsStranded():
 		d.Actions = append(d.Actions, AbandonAgent{key})
-	case agent.Ended && !agent.Failed:
-		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
-		d.RequeueAfter = immediately
-	case agent.Failed && agent.Differs:
-		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
-		o.differs(d)
-	case agent.Ended && o.Completion == ConfirmNow:
-		o.confirmUnverified(d, agent.Message)
-	case agent.Ended && (agent.Failed && agent.Compacted || o.Recorded.NotCompared != ""): // The pod that said so may be gone, if a sidecar kept it from ending.
-		o.comesTooLate(d, agent)
 	case agent.Ended:
-		if !agent.Terminating {
-			d.Actions = append(d.Actions, RemoveAgent{key})
-		}
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; retrying verification: "+agent.Message)
+		o.judgeComparison(d, agent)
 	case agent.Message != "":
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying+": "+agent.Message)
+	}
+}
+
+// judgeComparison acts on the result of the Compare agent.
+func (o Observation) judgeComparison(d *Decision, agent reporting.Job) {
+	switch {
+	case !agent.Failed:
+		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
+		d.RequeueAfter = immediately
+	case agent.Differs:
+		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
+		o.differs(d)
+	case o.Completion == ConfirmNow:
+		o.confirmUnverified(d, agent.Message)
+	case agent.Compacted, o.Recorded.NotCompared != "": // The pod that reported that may be gone.
+		o.comesTooLate(d, agent)
+	default:
+		if !agent.Terminating {
+			d.add(RemoveAgent{AgentKey{Kind: Compare}})
+		}
+		message := "The cluster is available; retrying verification: " + agent.Message
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, message)
 	}
 }
 

@@ -92,7 +92,7 @@ func (o Observation) decide(d *Decision) {
 	switch {
 	case phase.Finished():
 		o.cleanUp(d)
-	case !o.Cluster.Exists && phase != "" && phase != v1alpha1.RestorePhasePending:
+	case !o.Cluster.Exists && Begun(phase):
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, "The EtcdCluster was deleted")
 	case o.clusterReplaced() && phase != v1alpha1.RestorePhasePending:
 		// The restore has done nothing to this one: there is nothing to go on with, nor to roll back.
