@@ -18,6 +18,7 @@ import (
 var restoreFaultSample = []string{
 	"1/Stopping/deleted PVC",
 	"1/Restored/missing credentials",
+	"1/Filling/deleted PVC",
 	"1/Filling/deleted EtcdRestore",
 	"1/Comparing/earlier restore of keys, confirmed",
 	"1/Reverting/deleted Job",
