@@ -2,11 +2,9 @@
 package jobs
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -23,6 +21,9 @@ import (
 
 // AgentContainer is the name of the container that does an agent's work.
 const AgentContainer = "agent"
+
+// jobApp is the name label of agents that run in a Job.
+const jobApp = "etcd-agent"
 
 // agentTries is how often the pod of an agent is made again after a failure that may pass. Kubernetes waits between them, from 10
 // seconds to 6 minutes.
@@ -92,7 +93,7 @@ func (a Agent) Job() (*batchv1.Job, error) {
 	if err != nil {
 		return nil, err
 	}
-	template := a.template(order)
+	template := a.template(jobApp, order)
 	return &batchv1.Job{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "batch/v1", Kind: "Job"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: a.Namespace, Name: a.Name, Labels: template.Labels, OwnerReferences: []metav1.OwnerReference{a.Owner}},
@@ -112,12 +113,8 @@ func (a Agent) Job() (*batchv1.Job, error) {
 	}, nil
 }
 
-func (a Agent) template(order string) corev1.PodTemplateSpec {
-	return corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: a.labels("etcd-agent"), Annotations: naming.Plain(a.Spec.Annotations)}, Spec: a.pod(order)}
-}
-
 // Hash identifies the pod without its task, and the Inputs. A Job with another hash is outdated.
-func (a Agent) Hash() string { return naming.Hash(a.template("")) + a.Inputs }
+func (a Agent) Hash() string { return naming.Hash(a.template(jobApp, "")) + a.Inputs }
 
 // taskJSON is the task as the agent is told it.
 func (a Agent) taskJSON() (string, error) {
@@ -131,32 +128,6 @@ func (a Agent) taskJSON() (string, error) {
 	}
 	// Kubernetes takes $(NAME) and $$ in a variable for something else; JSON can do without.
 	return strings.ReplaceAll(string(order), "$", `\u0024`), nil
-}
-
-// labels are those of the spec and the operator's own, which count.
-func (a Agent) labels(app string) map[string]string {
-	labels := map[string]string{}
-	maps.Copy(labels, naming.Plain(a.Spec.Labels))
-	maps.Copy(labels, map[string]string{
-		naming.LabelAgentFor: a.Owner.Name, v1alpha1.LabelAgentOf: cmp.Or(a.AgentOf, a.Task.Cluster.Name),
-		naming.LabelApp: app, naming.LabelInstance: a.Owner.Name, naming.LabelManagedBy: naming.ManagedBy,
-	})
-	maps.Copy(labels, StoreOf(a.Store).Described.IdentityLabels())
-	if a.Secondary != nil {
-		maps.Copy(labels, StoreOf(*a.Secondary).Described.IdentityLabels())
-	}
-	return labels
-}
-
-// pullSecrets are those of the cluster's pods, and those of the spec that are not among them.
-func (a Agent) pullSecrets() []corev1.LocalObjectReference {
-	all := a.PullSecrets
-	for _, secret := range a.Spec.ImagePullSecrets {
-		if reference := (corev1.LocalObjectReference{Name: secret.Name}); !slices.Contains(all, reference) {
-			all = append(slices.Clone(all), reference)
-		}
-	}
-	return all
 }
 
 // env is the task, and what the spec adds.
@@ -178,42 +149,21 @@ func (a Agent) env(order string) []corev1.EnvVar {
 	return all
 }
 
-func (a Agent) pod(order string) corev1.PodSpec {
+// template adds the agent's containers and volumes to [Agent.PodTemplate].
+func (a Agent) template(app, order string) corev1.PodTemplateSpec {
 	volumes, mounts := a.volumes()
-	security := &corev1.SecurityContext{
-		AllowPrivilegeEscalation: ptr.To(false),
-		ReadOnlyRootFilesystem:   ptr.To(true),
-		Capabilities:             &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-	}
-	container := corev1.Container{
-		Name: AgentContainer, Image: a.Image, Command: []string{task.Etcd + "/etcd-agent", "run"},
-		Env:                      a.env(order),
-		VolumeMounts:             mounts,
-		Resources:                a.Resources(),
-		SecurityContext:          security,
-		TerminationMessagePath:   task.ResultFile,
-		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
-	}
-	pod := corev1.PodSpec{
-		RestartPolicy:                corev1.RestartPolicyNever,
-		ServiceAccountName:           a.Spec.ServiceAccountName,
-		AutomountServiceAccountToken: ptr.To(false),
-		EnableServiceLinks:           ptr.To(false),
-		NodeSelector:                 naming.Plain(a.Spec.NodeSelector),
-		Tolerations:                  a.Spec.Tolerations,
-		ImagePullSecrets:             a.pullSecrets(),
-		SecurityContext:              a.IDs.Security(nil),
-		Volumes:                      volumes,
-	}
+	container := a.Container(AgentContainer, a.Image, task.Etcd+"/etcd-agent", "run")
+	container.Env, container.VolumeMounts, container.TerminationMessagePath = a.env(order), mounts, task.ResultFile
+	template := a.PodTemplate(app)
+	pod := &template.Spec
+	pod.Volumes = volumes
 	if a.EtcdImage != "" {
 		// etcd's image has etcd, the operator's the agent: it is copied, for neither has a shell or the other's programs.
 		program := corev1.VolumeMount{Name: "program", MountPath: task.Programs}
 		pod.Volumes = append(pod.Volumes, emptyDir("program"))
-		pod.InitContainers = []corev1.Container{{
-			Name: "program", Image: a.Image, Command: []string{task.Etcd + "/etcd-agent", "install", task.Programs + "/etcd-agent"},
-			VolumeMounts: []corev1.VolumeMount{program}, Resources: container.Resources, SecurityContext: security,
-			TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
-		}}
+		install := a.Container("program", a.Image, task.Etcd+"/etcd-agent", "install", task.Programs+"/etcd-agent")
+		install.VolumeMounts = []corev1.VolumeMount{program}
+		pod.InitContainers = []corev1.Container{install}
 		container.Image, container.Command = a.EtcdImage, []string{task.Programs + "/etcd-agent", "run"}
 		container.VolumeMounts = append(container.VolumeMounts, program)
 	}
@@ -221,12 +171,8 @@ func (a Agent) pod(order string) corev1.PodSpec {
 		pod.Volumes = append(pod.Volumes, emptyDir("scratch"))
 		container.VolumeMounts = append(container.VolumeMounts, corev1.VolumeMount{Name: "scratch", MountPath: task.Scratch})
 	}
-	if v := a.Volumes; v != nil {
-		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = a.IDs.Security(v.Security), v.Affinity, v.Spread
-		pod.SchedulerName, pod.PriorityClassName = v.SchedulerName, v.PriorityClassName
-	}
 	pod.Containers = []corev1.Container{container}
-	return pod
+	return template
 }
 
 // EphemeralContainer runs the task inside the pod of the member whose volumes it works on, and shares that pod's mounts. Many CSI drivers
@@ -237,7 +183,7 @@ func (a Agent) EphemeralContainer(name string) (corev1.EphemeralContainer, error
 	if err != nil {
 		return corev1.EphemeralContainer{}, err
 	}
-	container := a.pod(order).Containers[0]
+	container := a.template(jobApp, order).Spec.Containers[0]
 	// An ephemeral container cannot have resources. The image is usually on the node already, and the pod may lack the pull secret for it.
 	container.Name, container.Resources, container.ImagePullPolicy = name, corev1.ResourceRequirements{}, corev1.PullIfNotPresent
 	return corev1.EphemeralContainer{EphemeralContainerCommon: corev1.EphemeralContainerCommon(container)}, nil

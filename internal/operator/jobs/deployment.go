@@ -27,9 +27,7 @@ func ClusterAgent(c resources.Cluster, agents Agents, name string) Agent {
 		Image: agents.Image, PullSecrets: c.Spec.PodTemplate.Spec.ImagePullSecrets,
 	}
 	agent.Owner.BlockOwnerDeletion = nil // Nobody waits for it.
-	if c.Spec.Backup != nil {
-		agent.Spec = ptr.Deref(c.Spec.Backup.Agent, v1alpha1.AgentSpec{})
-	}
+	agent.Spec = SpecOf(c.EtcdCluster)
 	if agent.Spec.Resources == nil {
 		agent.Spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{
 			corev1.ResourceCPU: resource.MustParse("50m"), corev1.ResourceMemory: *resource.NewQuantity(agentMemory, resource.BinarySI),
@@ -54,8 +52,8 @@ func Deployment(c resources.Cluster, agent Agent, app string) (*appsv1.Deploymen
 	if err != nil {
 		return nil, err
 	}
-	labels := agent.labels(app)
-	pod := agent.pod(order)
+	template := agent.template(app, order)
+	pod := &template.Spec
 	pod.RestartPolicy, pod.TerminationGracePeriodSeconds = corev1.RestartPolicyAlways, ptr.To[int64](followerGrace)
 	probe := func(path string, every, failures int32) *corev1.Probe {
 		return &corev1.Probe{
@@ -68,12 +66,12 @@ func Deployment(c resources.Cluster, agent Agent, app string) (*appsv1.Deploymen
 	container.LivenessProbe, container.ReadinessProbe = probe("/healthz", 10, 6), probe("/readyz", 5, 2)
 	return &appsv1.Deployment{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name, Labels: labels, OwnerReferences: []metav1.OwnerReference{agent.Owner}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name, Labels: template.Labels, OwnerReferences: []metav1.OwnerReference{agent.Owner}},
 		Spec: appsv1.DeploymentSpec{
 			Replicas: ptr.To[int32](1),
 			Strategy: replaceFollower,
 			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelAgentOf: c.Name, naming.LabelApp: app}},
-			Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels, Annotations: naming.Plain(agent.Spec.Annotations)}, Spec: pod},
+			Template: template,
 		},
 	}, nil
 }

@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -36,12 +37,14 @@ func (c Cluster) disruptionBudget() *policyv1.PodDisruptionBudget {
 	if c.Status.ClusterID == "" {
 		unready = policyv1.AlwaysAllow
 	}
+	// Gatekeeper's rule for PDBs compares each StatefulSet whose selector has all of these labels with minAvailable.
+	selector := c.withDistinct(c.Names().Selector(), naming.LabelInstance)
 	budget := &policyv1.PodDisruptionBudget{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "policy/v1", Kind: "PodDisruptionBudget"},
 		ObjectMeta: c.Names().Meta(c.Name, c.Names().Labels()),
 		Spec: policyv1.PodDisruptionBudgetSpec{
 			MinAvailable:               &quorum,
-			Selector:                   &metav1.LabelSelector{MatchLabels: c.Names().Selector()},
+			Selector:                   &metav1.LabelSelector{MatchLabels: selector},
 			UnhealthyPodEvictionPolicy: &unready,
 		},
 	}

@@ -114,23 +114,22 @@ func (e expansion) enlarged(original *corev1.PersistentVolumeClaim) *corev1.Pers
 // copy of an interrupted run is removed first.
 func (e expansion) copyVolume(ctx context.Context, set *appsv1.StatefulSet, verb, from string, to *corev1.PersistentVolumeClaim) error {
 	member := set.Spec.Template.Spec
-	pod := corev1.PodSpec{
-		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false), SecurityContext: member.SecurityContext,
-		NodeSelector: member.NodeSelector, Tolerations: member.Tolerations, ImagePullSecrets: member.ImagePullSecrets,
-		Containers: []corev1.Container{{
-			Name: jobs.AgentContainer, Image: e.image, Command: []string{task.Etcd + "/etcd-agent", verb, "/from", "/to"},
-			SecurityContext: member.Containers[0].SecurityContext, Resources: jobs.Agent{}.Resources(),
-			TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
-			VolumeMounts:             []corev1.VolumeMount{{Name: "from", MountPath: "/from", ReadOnly: true}, {Name: "to", MountPath: "/to"}},
-		}},
-	}
+	agent := commandAgent(e.cluster, set.Name+jobSuffix)
+	agent.Volumes = &jobs.MemberVolumes{Security: member.SecurityContext}
+	template := agent.PodTemplate("etcd-agent")
+	pod := &template.Spec
+	pod.NodeSelector = member.NodeSelector // The new volume has to be where the member can run.
+	copier := agent.Container(jobs.AgentContainer, e.image, task.Etcd+"/etcd-agent", verb, "/from", "/to")
+	copier.SecurityContext = member.Containers[0].SecurityContext
+	copier.VolumeMounts = []corev1.VolumeMount{{Name: "from", MountPath: "/from", ReadOnly: true}, {Name: "to", MountPath: "/to"}}
+	pod.Containers = []corev1.Container{copier}
 	for name, pvc := range map[string]string{"from": from, "to": to.Name} {
 		source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvc}}
 		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: source})
 	}
 	job := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: set.Name + jobSuffix},
-		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: corev1.PodTemplateSpec{Spec: pod}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: agent.Owner.Name, Labels: template.Labels},
+		Spec:       batchv1.JobSpec{BackoffLimit: new(int32(0)), Template: template},
 	}
 	if err := e.removeJob(ctx, set); err != nil {
 		return err

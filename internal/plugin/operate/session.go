@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -112,8 +113,7 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 	if err != nil {
 		return nil, err
 	}
-	job := sessionJob(cluster, member)
-	job.Spec.Template.Spec.SecurityContext.RunAsUser = ids.Security(nil).RunAsUser
+	job := sessionJob(cluster, member, ids)
 	// The operator may have members pull their image from another registry than the spec says. That is the one that nodes reach.
 	for i := range pods {
 		for _, container := range pods[i].Spec.Containers {
@@ -148,36 +148,35 @@ func endpointsOf(cluster *v1alpha1.EtcdCluster, member string) []string {
 	})
 }
 
+// commandAgent has the settings for the pod of a command that needs no store. That pod may also run where members do.
+func commandAgent(cluster *v1alpha1.EtcdCluster, job string) jobs.Agent {
+	spec, member := jobs.SpecOf(cluster), cluster.Spec.PodTemplate.Spec
+	spec.Tolerations = slices.Concat(member.Tolerations, spec.Tolerations)
+	return jobs.Agent{
+		Owner: metav1.OwnerReference{Name: job}, AgentOf: cluster.Name, Spec: spec, PullSecrets: member.ImagePullSecrets,
+	}
+}
+
 // sessionJob is a pod that does nothing but wait, until etcdctl is run in it. All that is secret it gets from Secrets by name.
-func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
+func sessionJob(cluster *v1alpha1.EtcdCluster, member string, ids resources.PodIDs) *batchv1.Job {
 	built := naming.Of(cluster)
 	endpoints := endpointsOf(cluster, member)
 	root := built.RootPassword()
-	agent := ptr.Deref(ptr.Deref(cluster.Spec.Backup, v1alpha1.BackupSpec{}).Agent, v1alpha1.AgentSpec{})
-	container := corev1.Container{
-		Name: "etcdctl", Image: built.Image(), ImagePullPolicy: cluster.Spec.PodTemplate.Spec.ImagePullPolicy, Stdin: true,
-		// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's command.
-		Command: []string{etcdctlProgram, "watch", "--interactive", "--dial-timeout=1m"},
-		Env: []corev1.EnvVar{
-			{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},
-			{Name: "ETCDCTL_USER", Value: "root"},
-			{Name: "ETCDCTL_PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
-				LocalObjectReference: corev1.LocalObjectReference{Name: root.Name}, Key: root.Key,
-			}}},
-		},
-		Resources:                jobs.Agent{Spec: agent}.Resources(),
-		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
-		SecurityContext: &corev1.SecurityContext{
-			AllowPrivilegeEscalation: ptr.To(false), ReadOnlyRootFilesystem: ptr.To(true), Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-		},
+	agent := commandAgent(cluster, "etcdctl-"+strings.ToLower(rand.Text()[:8]))
+	agent.IDs = ids
+	// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's command.
+	container := agent.Container("etcdctl", built.Image(), etcdctlProgram, "watch", "--interactive", "--dial-timeout=1m")
+	container.ImagePullPolicy, container.Stdin = cluster.Spec.PodTemplate.Spec.ImagePullPolicy, true
+	container.Env = []corev1.EnvVar{
+		{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},
+		{Name: "ETCDCTL_USER", Value: "root"},
+		{Name: "ETCDCTL_PASSWORD", ValueFrom: &corev1.EnvVarSource{SecretKeyRef: &corev1.SecretKeySelector{
+			LocalObjectReference: corev1.LocalObjectReference{Name: root.Name}, Key: root.Key,
+		}}},
 	}
-	pod := corev1.PodSpec{
-		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: ptr.To(false), TerminationGracePeriodSeconds: ptr.To(int64(1)),
-		ImagePullSecrets: cluster.Spec.PodTemplate.Spec.ImagePullSecrets, Tolerations: cluster.Spec.PodTemplate.Spec.Tolerations,
-		SecurityContext: &corev1.PodSecurityContext{
-			RunAsNonRoot: ptr.To(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
-		},
-	}
+	template := agent.PodTemplate("etcdctl")
+	pod := &template.Spec
+	pod.TerminationGracePeriodSeconds = ptr.To(int64(1))
 	if len(endpoints) > 0 && strings.HasPrefix(endpoints[0], "https://") {
 		container.Env = append(container.Env, corev1.EnvVar{Name: "ETCDCTL_CACERT", Value: "/tls/ca.crt"},
 			corev1.EnvVar{Name: "ETCDCTL_CERT", Value: "/tls/tls.crt"}, corev1.EnvVar{Name: "ETCDCTL_KEY", Value: "/tls/tls.key"})
@@ -186,12 +185,11 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string) *batchv1.Job {
 		pod.Volumes = []corev1.Volume{{Name: "tls", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: built.OperatorSecret()}}}}
 	}
 	pod.Containers = []corev1.Container{container}
-	labels := map[string]string{v1alpha1.LabelAgentOf: cluster.Name} // NetworkPolicies let agents in.
 	return &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: "etcdctl-" + strings.ToLower(rand.Text()[:8]), Labels: labels},
+		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: agent.Owner.Name, Labels: template.Labels},
 		Spec: batchv1.JobSpec{
 			BackoffLimit: ptr.To[int32](0), ActiveDeadlineSeconds: ptr.To(int64(longestSession.Seconds())), TTLSecondsAfterFinished: ptr.To(int32(cli.JobTTL.Seconds())),
-			Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: pod},
+			Template: template,
 		},
 	}
 }

@@ -2,6 +2,7 @@ package drill
 
 import (
 	"cmp"
+	"maps"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
@@ -50,8 +52,14 @@ func Cluster(c resources.Cluster, scheduled time.Time, backup string, volume int
 		// Volumes may have grown by themselves.
 		storage.Size = resource.NewQuantity(volume, resource.BinarySI)
 	}
-	// Services of others select by labels; and a drill is to displace nobody.
-	drill.Spec.PodTemplate.Metadata.Labels, drill.Spec.PodTemplate.Spec.PriorityClassName = nil, ""
+	// Services of others may select by the members' labels, so the pod has those of agents instead.
+	metadata, ofAgents := &drill.Spec.PodTemplate.Metadata, jobs.MemberMetadata(jobs.SpecOf(c.EtcdCluster))
+	metadata.Labels = ofAgents.Labels
+	if metadata.Annotations == nil {
+		metadata.Annotations = ofAgents.Annotations
+	}
+	maps.Copy(metadata.Annotations, ofAgents.Annotations)
+	drill.Spec.PodTemplate.Spec.PriorityClassName = "" // A drill is to displace nobody.
 	if affinity := drill.Spec.PodTemplate.Spec.Affinity; affinity != nil && affinity.PodAntiAffinity != nil {
 		admitBesideMembers(c, affinity.PodAntiAffinity)
 	}
