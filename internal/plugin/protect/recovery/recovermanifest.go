@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -214,10 +215,9 @@ func (r *recoveredCluster) adaptBackup(recipients []string, identity string) {
 		r.notes = append(r.notes, "spec.backup.store is not the store that was read: change it if that store is lost")
 	}
 	// The pods of the restore use the cluster's settings.
-	if r.backup.Spec.Agent = nil; agent.ServiceAccountName != "" || len(agent.ImagePullSecrets) > 0 {
-		own := cmp.Or(spec.Backup.Agent, &v1alpha1.AgentSpec{})
-		own.ServiceAccountName, own.ImagePullSecrets = cmp.Or(agent.ServiceAccountName, own.ServiceAccountName), append(own.ImagePullSecrets, agent.ImagePullSecrets...)
-		spec.Backup.Agent = own
+	r.backup.Spec.Agent = nil
+	if !reflect.ValueOf(*agent).IsZero() {
+		spec.Backup.Agent = overrideAgent(jobs.SpecOf(r.cluster), *agent)
 	}
 	if own := spec.Backup.Encryption; len(recipients) == 0 && (own == nil || len(own.Recipients) == 0) {
 		return
@@ -243,4 +243,22 @@ func (r recoveredCluster) print(to io.Writer) error {
 		fmt.Fprintf(to, "---\n%s", text)
 	}
 	return nil
+}
+
+// overrideAgent replaces the stored agent settings with those that the file or the flags set. Pull secrets are added.
+func overrideAgent(stored, given v1alpha1.AgentSpec) *v1alpha1.AgentSpec {
+	secrets := stored.ImagePullSecrets
+	for _, secret := range given.ImagePullSecrets {
+		if !slices.Contains(secrets, secret) {
+			secrets = append(secrets, secret)
+		}
+	}
+	merged := reflect.ValueOf(&stored).Elem()
+	for field, value := range reflect.ValueOf(given).Fields() {
+		if !value.IsZero() {
+			merged.FieldByIndex(field.Index).Set(value)
+		}
+	}
+	stored.ImagePullSecrets = secrets
+	return &stored
 }

@@ -36,7 +36,8 @@ func (p *StoreFlags) AddFlags(command *cobra.Command) {
 // AddFileFlags adds --store, and the flags for the pod that reads it.
 func (p *StoreFlags) AddFileFlags(command *cobra.Command) {
 	flags := command.Flags()
-	flags.StringVar(&p.File, "store", "", "YAML file with the store, in the format of spec.backup.store. Its Secrets must be in the namespace")
+	flags.StringVar(&p.File, "store", "",
+		"YAML file with spec.backup.store, or a manifest with it and spec.backup.agent. Its Secrets must be in the namespace")
 	flags.StringVar(&p.account, "service-account", "", "ServiceAccount that the pod uses to authenticate to the store")
 	flags.StringSliceVar(&p.pullSecrets, "pull-secret", nil, "Image pull Secret for the pod, in addition to the cluster's")
 	flags.DurationVar(&p.Timeout, "timeout", 10*time.Minute, "Maximum time to wait")
@@ -46,17 +47,18 @@ func (p *StoreFlags) AddFileFlags(command *cobra.Command) {
 func (p *StoreFlags) Backup(ctx context.Context, k *cli.Client, name string) (*v1alpha1.EtcdBackup, error) {
 	backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{Namespace: k.Namespace, Name: name}}
 	if p.File != "" {
-		var err error
-		if backup.Spec.Store, err = readStore(p.File); err != nil {
+		store, agent, err := readStore(p.File)
+		if err != nil {
 			return nil, err
 		}
+		backup.Spec.Store = store
 		if *backup.Spec.Store == (v1alpha1.BackupStore{}) {
 			return nil, fmt.Errorf("%s contains no store: use the format of an EtcdCluster's spec.backup.store, such as s3: {bucket: etcd-backups, region: eu-central-1}", p.File)
 		}
 		if s3 := backup.Spec.Store.S3; s3 != nil && s3.Region == "" {
 			s3.Region = defaultRegion
 		}
-		backup.Spec.Agent = p.Agent(v1alpha1.AgentSpec{})
+		backup.Spec.Agent = p.Agent(agent)
 		return backup, nil
 	}
 	cluster, err := k.GetCluster(ctx, p.Cluster)
