@@ -18,7 +18,7 @@ import (
 // they are done.
 func (w *Executor) hashes(ctx context.Context, o observe.Observed, members []state.MemberStatus) ([]state.DataHash, int64, error) {
 	var endpoints []etcd.Endpoint
-	var ids []string
+	var ids, names []string
 	revision := members[0].Revision
 	for _, s := range members {
 		endpoint, err := observe.EndpointOf(o, s.Member)
@@ -26,8 +26,10 @@ func (w *Executor) hashes(ctx context.Context, o observe.Observed, members []sta
 			return nil, 0, err
 		}
 		endpoints, ids, revision = append(endpoints, endpoint), append(ids, s.ID), min(revision, s.Revision)
+		names = append(names, s.Member)
 	}
-	said := o.Hashing.ForStep(ctx, strings.Join(ids, " "), revision, func(ctx context.Context) ([]state.DataHash, error) {
+	pods := observe.PodsOf(o.Observation, names)
+	said := o.Hashing.ForStep(ctx, strings.Join(ids, " "), pods, revision, func(ctx context.Context) ([]state.DataHash, error) {
 		return w.Etcd.Hashes(ctx, endpoints, revision)
 	})
 	if said.Err != nil {

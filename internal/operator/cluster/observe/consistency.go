@@ -2,6 +2,7 @@ package observe
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -17,6 +18,8 @@ const (
 	comparisonCounts = 10 * time.Minute
 	failureCounts    = time.Minute
 	alarmCounts      = 15 * time.Second
+	// failureRest limits the pause after a failure. An idle cluster is reconciled up to two minutes later.
+	failureRest = 8 * time.Minute
 )
 
 // restsFor is for how much longer than it took members are left in peace after a comparison: large ones would serve nobody for much of the time. While the
@@ -36,24 +39,27 @@ type comparison struct {
 	// at is when it ended.
 	at   time.Time
 	took time.Duration
+	pods ComparedPods
 }
 
 // compared asks the voters for the hashes of their data, if that is due and what they said last does not count any more. No round waits long for them: a
 // later one finds what they have said.
 func (r *Reader) compared(ctx context.Context, observed Observed) state.Comparison {
+	hashing := &r.memory(observed.Desired.EtcdCluster).hashing
+	hashing.interrupt(observed.Observation)
 	due := plan.ComparesData(observed.Observation)
 	if len(due.Members) == 0 {
 		return state.Comparison{}
 	}
 	now := r.Now()
-	hashing := &r.memory(observed.Desired.EtcdCluster).hashing
 	last := hashing.forPlan.Load()
-	answers := last != nil && last.answers(due, observed.Etcd.List.ClusterID, now)
+	answers := last != nil && last.answers(due, observed.Etcd.List.ClusterID, now) && !last.failedByEviction(observed)
 	if answers && last.counts(due, now) {
 		return last.result
 	}
 	var made state.Comparison
-	ended := hashing.Begin(ctx, func(ctx context.Context) { made = r.compareVoters(ctx, hashing, observed, due) })
+	pods := PodsOf(observed.Observation, due.Members)
+	ended := hashing.Begin(ctx, pods, func(ctx context.Context) { made = r.compareVoters(ctx, hashing, observed, due) })
 	switch {
 	case ended:
 		return made
@@ -87,9 +93,15 @@ func (r *Reader) compareVoters(ctx context.Context, hashing *Hashing, observed O
 	began := time.Now()
 	made := r.compare(ctx, observed, due, endpoints)
 	made.At = observed.Now
-	if ctx.Err() == nil { // Else the cluster is gone.
-		hashing.forPlan.Store(&comparison{observed.Etcd.List.ClusterID, due.Members, due.Cause, made, r.Now(), time.Since(began)})
+	if cause := context.Cause(ctx); errors.Is(cause, errInterrupted) && made.Error != "" {
+		made.Error = cause.Error()
+	} else if cause != nil {
+		return made // The cluster is gone.
 	}
+	hashing.forPlan.Store(&comparison{
+		cluster: observed.Etcd.List.ClusterID, members: due.Members, cause: due.Cause, result: made,
+		at: r.Now(), took: time.Since(began), pods: PodsOf(observed.Observation, due.Members),
+	})
 	return made
 }
 
@@ -146,6 +158,12 @@ func (c comparison) answers(due plan.DueComparison, cluster string, now time.Tim
 	return c.cause == due.Cause || len(state.SameData(c.result.Hashes)) > 1
 }
 
+// failedByEviction reports whether a comparison has failed and lost a pod. It has not caused that, as it may cause an
+// OOM kill, so it is repeated at once.
+func (c comparison) failedByEviction(observed Observed) bool {
+	return c.result.Error != "" && c.pods.evicted(observed.Observation) != ""
+}
+
 // counts is whether a comparison need not be made again yet.
 func (c comparison) counts(due plan.DueComparison, now time.Time) bool {
 	lasts := comparisonCounts
@@ -160,6 +178,9 @@ func (c comparison) counts(due plan.DueComparison, now time.Time) bool {
 	}
 	if due.Cause != state.Alarm {
 		lasts = max(lasts, restsFor*c.took)
+	}
+	if len(c.result.Hashes) == 0 {
+		lasts = min(lasts, failureRest)
 	}
 	return now.Sub(c.at).Abs() < lasts
 }

@@ -242,7 +242,8 @@ func TestLargeMembersRest(t *testing.T) {
 		hashes []state.DataHash
 		after  time.Duration
 	}{
-		{state.Suspicion, same, 100 * time.Minute}, {state.Suspicion, nil, 100 * time.Minute},
+		{state.Suspicion, same, 100 * time.Minute}, {state.Suspicion, nil, 8 * time.Minute},
+		{state.Regular, nil, 8 * time.Minute},
 		{state.Alarm, same, 3 * time.Minute},
 		{state.Alarm, nil, 15 * time.Second}, // One of them did not answer in time. Nobody can write until they are compared.
 	} {
@@ -346,7 +347,7 @@ func TestNoRoundWaitsForHashes(t *testing.T) {
 		hashing := &o.memory(cluster).hashing
 		o.Forget(client.ObjectKeyFromObject(cluster))
 		synctest.Wait()
-		if hashing.cancel.Load() != nil {
+		if hashing.running() {
 			t.Error("members of a cluster that is gone are waited for")
 		}
 		if o.memories.Len() > 0 {

@@ -1,8 +1,10 @@
 package observe
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"sync/atomic"
 	"time"
 
@@ -22,28 +24,36 @@ type Hashing struct {
 	// Done, if set, is called when a comparison ends that no reconcile waits for any more.
 	Done func()
 
-	// cancel stops the running comparison; nil if there is none.
-	cancel atomic.Pointer[context.CancelFunc]
+	// current is the running comparison; nil if there is none.
+	current atomic.Pointer[runningComparison]
 	// forPlan is the result of the last comparison of the reader, and forStep the result for the executor.
 	forPlan atomic.Pointer[comparison]
 	forStep atomic.Pointer[Hashed]
 }
 
-func (h *Hashing) running() bool { return h != nil && h.cancel.Load() != nil }
+type runningComparison struct {
+	pods   ComparedPods
+	cancel context.CancelCauseFunc
+}
+
+// errInterrupted ends a comparison whose member has stopped. A request to a deleted pod would only time out.
+var errInterrupted = errors.New("the comparison was interrupted")
+
+func (h *Hashing) running() bool { return h != nil && h.current.Load() != nil }
 
 // Begin starts a comparison unless one is running, waits briefly, and reports whether it has ended. The function has to store its result where
 // a later reconcile finds it.
-func (h *Hashing) Begin(ctx context.Context, compare func(context.Context)) (ended bool) {
-	ctx, cancel := context.WithCancel(ctx) // The context of a reconcile ends with the operator, not with the reconcile.
-	if !h.cancel.CompareAndSwap(nil, &cancel) {
-		cancel()
+func (h *Hashing) Begin(ctx context.Context, pods ComparedPods, compare func(context.Context)) (ended bool) {
+	ctx, cancel := context.WithCancelCause(ctx) // The context of a reconcile ends with the operator, not with the reconcile.
+	if !h.current.CompareAndSwap(nil, &runningComparison{pods: pods, cancel: cancel}) {
+		cancel(nil)
 		return false
 	}
 	began, done := time.Now(), make(chan struct{})
 	go func() {
-		defer cancel()
+		defer cancel(nil)
 		compared := together.Alone("comparing the data of members", func() { compare(ctx) })
-		h.cancel.Store(nil)
+		h.current.Store(nil)
 		if !compared {
 			return // It has panicked, so the result stays unknown.
 		}
@@ -62,8 +72,19 @@ func (h *Hashing) Begin(ctx context.Context, compare func(context.Context)) (end
 
 // stop cancels the running comparison.
 func (h *Hashing) stop() {
-	if cancel := h.cancel.Load(); cancel != nil {
-		(*cancel)()
+	if running := h.current.Load(); running != nil {
+		running.cancel(nil)
+	}
+}
+
+// interrupt cancels the running comparison if one of its members has stopped.
+func (h *Hashing) interrupt(o state.Observation) {
+	running := h.current.Load()
+	if running == nil {
+		return
+	}
+	if member := cmp.Or(running.pods.evicted(o), running.pods.stopped(o)); member != "" {
+		running.cancel(fmt.Errorf("%w: member %s has stopped", errInterrupted, member))
 	}
 }
 
@@ -81,12 +102,15 @@ type Hashed struct {
 const hashesCount = time.Minute
 
 // ForStep returns the hashes of the members with these IDs. If they take long to compute, it returns [ErrHashing], and a later call gets them.
-func (h *Hashing) ForStep(ctx context.Context, ids string, revision int64, hash func(context.Context) ([]state.DataHash, error)) Hashed {
+func (h *Hashing) ForStep(
+	ctx context.Context, ids string, pods ComparedPods, revision int64,
+	hash func(context.Context) ([]state.DataHash, error),
+) Hashed {
 	if result, done := h.take(ids); done {
 		return result
 	}
-	h.Begin(ctx, func(ctx context.Context) {
-		if hashes, err := hash(ctx); ctx.Err() == nil { // Otherwise the cluster is gone.
+	h.Begin(ctx, pods, func(ctx context.Context) {
+		if hashes, err := hash(ctx); ctx.Err() == nil { // Otherwise the cluster or a member is gone.
 			h.forStep.Store(&Hashed{ids, hashes, revision, err, time.Now()})
 		}
 	})

@@ -12,10 +12,10 @@ import (
 func TestAComparisonThatPanics(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hashing := &observe.Hashing{}
-		if hashing.Begin(t.Context(), func(context.Context) { panic("a mistake") }) {
+		if hashing.Begin(t.Context(), nil, func(context.Context) { panic("a mistake") }) {
 			t.Error("it has an outcome")
 		}
-		if !hashing.Begin(t.Context(), func(context.Context) {}) {
+		if !hashing.Begin(t.Context(), nil, func(context.Context) {}) {
 			t.Error("there is never another one")
 		}
 	})
