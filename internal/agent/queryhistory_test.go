@@ -170,16 +170,26 @@ func TestQuery_ReadsLiveRevisionsWhileTheStoreIsDown(t *testing.T) {
 func TestQuery_LeadsFromDeletedKeysToTheirRestore(t *testing.T) {
 	client, _ := etcd(t)
 	routine := do(t, client, clientv3.OpPut("/app/a", "1"), clientv3.OpPut("/app/b", "1"), clientv3.OpPut("/app/c", "1"))
-	good := do(t, client, clientv3.OpDelete("/app/a"), clientv3.OpPut("/app/d", "1"))
-	do(t, client, clientv3.OpDelete("/app/b"), clientv3.OpDelete("/app/", clientv3.WithPrefix()), clientv3.OpPut("/app/e", "1"))
+	do(t, client, clientv3.OpDelete("/app/a"))
+	do(t, client, clientv3.OpDelete("/app/", clientv3.WithPrefix()))
+	var last int64
+	for i := range 101 {
+		last = do(t, client, clientv3.OpPut(fmt.Sprint("/app/many/", i), "1"))
+	}
+	do(t, client, clientv3.OpDelete("/app/", clientv3.WithPrefix()))
 	var got []string
 	err := past.Sources{Live: client, Cluster: owner, Scratch: t.TempDir()}.SendDeletions(t.Context(), task.Query{Selector: appKeys}, func(reply task.Reply) {
 		if b := reply.Burst; b != nil {
-			got = append(got, fmt.Sprint(b.Deleted, " ", b.Undo))
+			got = append(got, fmt.Sprint(b.Missing, b.UndoPrefixes, " ", b.Undo))
 		}
 	})
-	const command = "kubectl etcd restore demo --namespace default --prefix /app/ --revision %d --wait"
-	if want := []string{fmt.Sprintf("[/app/a] "+command, routine), fmt.Sprintf("[/app/b /app/c /app/d] "+command, good)}; err != nil || !slices.Equal(got, want) {
+	const command = "kubectl etcd restore demo --namespace default %s --revision %d --wait"
+	want := []string{
+		fmt.Sprintf("1 [] "+command, "--key /app/a", routine),
+		fmt.Sprintf("2 [] "+command, "--key /app/b --key /app/c", routine+1),
+		fmt.Sprintf("101 [/app/many/] "+command, "--prefix /app/many/", last),
+	}
+	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q: %v", got, want, err)
 	}
 }

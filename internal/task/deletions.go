@@ -38,6 +38,8 @@ type Burst struct {
 	Missing int            `json:"missing"`
 	// Undo is the command that restores them.
 	Undo string `json:"undo"`
+	// UndoPrefixes are set if there are too many keys to name. Undo then restores every missing key below them.
+	UndoPrefixes []string `json:"undoPrefixes,omitempty"`
 }
 
 // DescribeTime formats the time of a deletion.

@@ -27,12 +27,20 @@ func (a Answer) printBursts(to io.Writer, kind task.QueryKind) error {
 		fmt.Fprintln(out, "These are the deletions of Kubernetes objects. For plain keys, add --prefix.")
 	}
 	for _, b := range a.bursts {
-		deleted := strings.Join(b.Deleted[:min(shown, len(b.Deleted))], ", ")
-		if len(b.Deleted) > shown {
-			deleted += fmt.Sprintf(" and %d more", len(b.Deleted)-shown)
+		named, count := b.Deleted[:min(shown, len(b.Deleted))], len(b.Deleted)
+		details := "Objects:  " + countKinds(b)
+		if kind == task.ListKeyDeletions {
+			count, details = b.Missing, fmt.Sprint("Revision: ", b.FirstRevision)
 		}
-		fmt.Fprintf(out, "\nTime:     %s\nDeleted:  %s\nObjects:  %s\nUndo:     %s\n",
-			burstTime(b), printable.Line([]byte(deleted)), printable.Line([]byte(countKinds(b))), printable.Line([]byte(b.Undo)))
+		deleted := strings.Join(named, ", ")
+		if count > len(named) {
+			deleted += fmt.Sprintf(" and %d more", count-len(named))
+		}
+		fmt.Fprintf(out, "\nTime:     %s\nDeleted:  %s\n%s\nUndo:     %s\n",
+			burstTime(b), printable.Line([]byte(deleted)), printable.Line([]byte(details)), printable.Line([]byte(b.Undo)))
+		if len(b.UndoPrefixes) > 0 {
+			fmt.Fprintln(out, "Warning:  that also restores the keys below its --prefix that were deleted later; check with --dry-run")
+		}
 	}
 	return out.Flush()
 }
