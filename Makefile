@@ -158,6 +158,10 @@ bench-gray: ## Measure slow and stalled disks, a frozen process and packet loss,
 bench-usage: ## Measure kubectl etcd usage on a database of 1 GB with a million keys.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchUsage -v -count 1 -timeout 30m
 
+.PHONY: bench-store
+bench-store: ## Time backups list and backups delete with 200 and 2,000 backups, against rclone. Needs rclone.
+	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run TestBenchStore -v -count 1 -timeout 30m
+
 .PHONY: bench-plugin
 bench-plugin: ## Compare the plugin's commands with etcdctl on 10 and 300,000 keys, or OPERATION=small, large, download or permissions. Needs age, curl and zstd.
 	@OBJECT_STORE=1 hack/with-cluster.sh go test -tags bench ./test/bench -run 'TestBenchPlugin/$(OPERATION)' -v -count 1 -timeout 60m

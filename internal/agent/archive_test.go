@@ -31,7 +31,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
-var owner = snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}
+var owner = snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba-2fa1-11d2-883f-0016d3cca427"}
 
 // etcd starts a member that is alone in its cluster.
 func etcd(t *testing.T) (*clientv3.Client, string) {

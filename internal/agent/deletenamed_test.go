@@ -11,8 +11,11 @@ import (
 )
 
 func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
-	const directory = "default/demo/uid/"
-	files := []string{"a-1/manifest.json", "a-1/snapshot-1", "a-12/manifest.json", "a-12/snapshot-1", "archive/h/segments/1", "links/1"}
+	const directory, data = "default/demo/1b4e28ba-2fa1-11d2-883f-0016d3cca427/", "/snapshot-AAAAAAAAAAAAAAAAAAAAAAAAAA"
+	files := []string{
+		"a-1/manifest.json", "a-1" + data, "a-1/snapshot-copy.db", "a-12/manifest.json", "a-12" + data,
+		"archive/h/segments/1", "links/1",
+	}
 	for name, c := range map[string]struct {
 		other, problem   string
 		optional, dryRun bool
@@ -24,8 +27,8 @@ func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
 		"already gone":   {other: "b", optional: true, deleted: 2},
 		"missing":        {other: "b", problem: "has no backup"},
 		"prefix":         {other: "a-", problem: "not a prefix"},
-		"archive":        {other: "archive", optional: true, problem: "is a directory"},
-		"other files":    {other: "links", problem: "is a directory"},
+		"archive":        {other: "archive", problem: "has no backup"},
+		"other files":    {other: "links", problem: "has no backup"},
 		"parent element": {other: "..", problem: "is not a backup path"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -45,7 +48,7 @@ func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
 			}
 			paths := map[string]bool{directory + "a-1": true}
 			paths[directory+c.other] = !c.optional
-			err = Agent{}.deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
+			err = Agent{Output: t.Output()}.deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
 			if (err == nil) != (c.problem == "") || err != nil && !strings.Contains(err.Error(), c.problem) {
 				t.Errorf("got %v, want %q", err, c.problem)
 			}

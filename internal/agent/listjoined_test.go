@@ -19,7 +19,10 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-var listedCluster = task.Cluster{Namespace: "ns", Name: "db", UID: "uid"}
+var (
+	listedCluster = task.Cluster{Namespace: "ns", Name: "db", UID: "1b4e28ba-2fa1-11d2-883f-0016d3cca427"}
+	listedPath    = listedCluster.Path() + "/"
+)
 
 // generatedStore can only be walked.
 type generatedStore struct {
@@ -35,7 +38,7 @@ func (s generatedStore) Walk(_ context.Context, _, _ string, visit func(objectst
 func archiveName(directory string, first, last, seconds int) objectstore.Object {
 	const layout = "20060102T150405.000000000Z"
 	start := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
-	name := fmt.Sprintf("ns/db/uid/archive/%s/%s/%020d-%020d-%s", start.Format(layout), directory, first, last, start.Add(time.Duration(seconds)*time.Second).Format(layout))
+	name := listedPath + fmt.Sprintf("archive/%s/%s/%020d-%020d-%s", start.Format(layout), directory, first, last, start.Add(time.Duration(seconds)*time.Second).Format(layout))
 	if directory == "bases" {
 		name += fmt.Sprint("-base-", first)
 	}
@@ -45,30 +48,28 @@ func archiveName(directory string, first, last, seconds int) objectstore.Object 
 func TestListJoined_KeepsOneEntryForAnArchiveWithoutGaps(t *testing.T) {
 	const segments = 120_000
 	generate := func(visit func(objectstore.Object) bool) {
-		for _, end := range []int{1000, segments} { // The first attempt is retried.
-			visit(archiveName("bases", 1, 1, 0))
-			for i := range end {
-				visit(archiveName("segments", 2+i, 2+i, 5*i))
-			}
+		visit(archiveName("bases", 1, 1, 0))
+		for i := range segments {
+			visit(archiveName("segments", 2+i, 2+i, 5*i))
 		}
-		visit(objectstore.Object{Name: "ns/db/uid/base-1/manifest.json"})
+		visit(objectstore.Object{Name: listedPath + "base-1/manifest.json"})
 	}
-	l, clusters, err := listJoined(t.Context(), generatedStore{objects: generate}, "")
-	if err != nil || len(l.objects) != 3 || clusters["ns/db/uid"].Totals != (task.Totals{Objects: segments + 2, Size: 10*segments + 10, ArchiveSize: 10 * segments}) {
-		t.Fatalf("%d entries, %+v: %v", len(l.objects), clusters["ns/db/uid"], err)
+	l, err := listJoined(t.Context(), generatedStore{objects: generate}, "", &storeProgress{})
+	if err != nil || len(l.objects) != 3 || l.clusters[listedCluster.Path()].Totals != (task.Totals{Objects: segments + 2, Size: 10*segments + 10, ArchiveSize: 10 * segments}) {
+		t.Fatalf("%d entries, %+v: %v", len(l.objects), l.clusters[listedCluster.Path()], err)
 	}
-	found, err := l.describeCluster(t.Context(), listedCluster, nil, false)
+	found, err := l.describeCluster(t.Context(), listedCluster, nil, false, false)
 	if err != nil || len(found) != 1 || found[0].Archive.Last != segments+1 || found[0].Archive.Size != 10*segments {
 		t.Errorf("got %+v, %v", found, err)
 	}
 	l.objects = l.objects[:2]
-	if found, err := l.describeCluster(t.Context(), listedCluster, nil, false); err != nil || len(found) > 0 {
+	if found, err := l.describeCluster(t.Context(), listedCluster, nil, false, false); err != nil || len(found) > 0 {
 		t.Errorf("without its base backup, the archive is listed as %+v: %v", found[0].Archive, err)
 	}
 	l.forRecovery = true
-	for want, backups := range []map[string]string{nil, {"ns/db/uid/older": ""}} {
-		if found, err := l.describeCluster(t.Context(), listedCluster, backups, false); err != nil || len(found) != want {
-			t.Errorf("with the backups %v, a recovery finds %d ranges: %v", backups, len(found), err)
+	for want, hasBackup := range []bool{false, true} {
+		if found, err := l.describeCluster(t.Context(), listedCluster, nil, hasBackup, false); err != nil || len(found) != want {
+			t.Errorf("with a backup (%t), a recovery finds %d ranges: %v", hasBackup, len(found), err)
 		}
 	}
 }
@@ -87,7 +88,7 @@ func TestListJoined_FindsTheSameRangesAsAllSegments(t *testing.T) {
 		}
 		slices.SortFunc(objects, func(a, b objectstore.Object) int { return strings.Compare(a.Name, b.Name) })
 		objects = slices.Compact(objects)
-		joined, _, err := listJoined(t.Context(), generatedStore{objects: slices.Values(objects)}, "")
+		joined, err := listJoined(t.Context(), generatedStore{objects: slices.Values(objects)}, "", &storeProgress{})
 		got, errGot := archive.Stretches(t.Context(), joined, cluster(task.Task{Cluster: listedCluster}))
 		want, errWant := archive.Stretches(t.Context(), listing{objects: objects}, cluster(task.Task{Cluster: listedCluster}))
 		for i := range min(len(got), len(want)) {
@@ -113,20 +114,21 @@ func (s *interruptedStore) Delete(_ context.Context, name string) error {
 	if len(s.deleted) == s.limit {
 		return io.ErrUnexpectedEOF
 	}
-	s.deleted = append(s.deleted, strings.TrimPrefix(name, "ns/db/uid/"))
+	s.deleted = append(s.deleted, strings.TrimPrefix(name, listedPath))
 	return nil
 }
 
 func TestDeleteCluster_LeavesNoOlderBackupAndNoPartialOneIfItIsInterrupted(t *testing.T) {
+	const data = "a-new/snapshot-AAAAAAAAAAAAAAAAAAAAAAAAAA"
 	now := time.Now()
 	var objects []objectstore.Object
-	for i, name := range []string{"a-new/manifest.json", "a-new/snapshot", "b-old/manifest.json", "earlier/timeline-000001.json"} {
-		objects = append(objects, objectstore.Object{Name: "ns/db/uid/" + name, Modified: now.Add(-time.Duration(i) * time.Hour)})
+	for i, name := range []string{"a-new/manifest.json", data, "b-old/manifest.json", "earlier/timeline-000001.json"} {
+		objects = append(objects, objectstore.Object{Name: listedPath + name, Modified: now.Add(-time.Duration(i) * time.Hour)})
 	}
-	want := []string{"b-old/manifest.json", "a-new/manifest.json", "a-new/snapshot", "earlier/timeline-000001.json"}
+	want := []string{"b-old/manifest.json", "a-new/manifest.json", data, "earlier/timeline-000001.json"}
 	for limit := range len(want) + 1 {
 		s := &interruptedStore{listing: listing{objects: objects}, limit: limit}
-		err := Agent{Output: io.Discard}.deleteCluster(t.Context(), s, task.FoundCluster{Cluster: listedCluster, Modified: now})
+		err := deleter{s, &storeProgress{}}.deleteCluster(t.Context(), task.FoundCluster{Cluster: listedCluster, Modified: now})
 		if (err == nil) != (limit == len(want)) || !slices.Equal(s.deleted, want[:limit]) {
 			t.Errorf("deleted %v, want %v: %v", s.deleted, want[:limit], err)
 		}

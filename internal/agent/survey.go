@@ -89,7 +89,7 @@ func digestOf(objects []objectstore.Object) string {
 // listEarlier describes all clusters with the name of one. It reads no manifest if there is no other cluster.
 func listEarlier(ctx context.Context, s objectstore.Store, own task.Cluster) ([]task.Found, error) {
 	prefix := path.Join(own.Namespace, own.Name) + "/"
-	listed, _, err := listJoined(ctx, s, prefix)
+	listed, err := listJoined(ctx, s, prefix, &storeProgress{})
 	if err != nil {
 		return nil, err
 	}

@@ -64,11 +64,10 @@ func Obsolete(all []*Cluster) []*Cluster {
 			linked := slices.ContainsFunc(head.Links, func(l task.Link) bool { return head.restored(l, c) }) // The secondary store keeps its copy of c.
 			return linked && head.hasNameOf(c) && head.Continues(c) && head.Owner() == head.Cluster && head.stored.Sub(c.Alive) > retiredAfter
 		})
-		needed := slices.ContainsFunc(all, func(other *Cluster) bool {
+		return !continued || slices.ContainsFunc(all, func(other *Cluster) bool {
 			onlyThroughC := c.supersedes(other) && !slices.ContainsFunc(heads, func(head *Cluster) bool { return head.supersedes(other) })
 			return other != c && (other.Owner() == c.Cluster || onlyThroughC || c.concurrent(other))
 		})
-		return !continued || needed
 	})
 }
 

@@ -49,7 +49,7 @@ type FoundCluster struct {
 	Totals
 	// Modified is when the last object was stored.
 	Modified time.Time `json:"modified"`
-	// State is running, continued, dismissed, deleted or unknown. The plugin sets it.
+	// State is running, external, continued, dismissed, deleted or unknown. The plugin sets it.
 	State string `json:"state,omitempty"`
 }
 
@@ -59,6 +59,8 @@ type FoundEnd struct {
 	Count int `json:"count"`
 	// Only is the prefix that was listed instead, because the store denied the requested one.
 	Only string `json:"only,omitempty"`
+	// Skipped are the directories outside those of clusters that the agent may not read.
+	Skipped []string `json:"skipped,omitempty"`
 }
 
 // FoundBackup is a backup. With a problem it cannot be used, and little is known of it.

@@ -119,8 +119,8 @@ type BackupDeletion struct {
 	DryRun bool `json:"dryRun,omitempty"`
 }
 
-// DeletionProgress begins the lines in which an agent reports how far a [BackupDeletion] is.
-const DeletionProgress = "Deleting "
+// ProgressPrefix begins the lines in which an agent reports the progress of a listing or a [BackupDeletion].
+const ProgressPrefix = "progress: "
 
 // Secondary is a store that holds a copy of a cluster's backups and archive. Its files are mounted below [SecondaryRoot].
 type Secondary struct {

@@ -47,7 +47,7 @@ var _ = Describe("A retired cluster", Label("backup"), func() {
 		second := run(v1alpha1.ReasonContinued, "first", "second")
 		Expect(k.Shell(command("list"))).To(And(MatchRegexp(first+" +continued"), MatchRegexp(second+" +running")))
 		Expect(refuses(k, "%s", command("delete --yes "+second))).To(ContainSubstring("EtcdCluster demo exists"))
-		Expect(k.Shell(command("delete --yes " + first))).To(And(ContainSubstring("Deleting "+first+": 0 of"), ContainSubstring("Deleted all of "+first)))
+		Expect(k.Shell(command("delete --yes " + first))).To(ContainSubstring("Deleted all of " + first))
 		remove()
 		third := run(v1alpha1.ReasonContinued, "second", "third")
 

@@ -180,23 +180,49 @@ func (s *S3) Walk(ctx context.Context, prefix, from string, visit func(Object) b
 		return s.failed("listing", prefix, err)
 	}
 	root := s.listPrefix("")
-	options := minio.ListObjectsOptions{Prefix: root + prefix, Recursive: true}
 	if from != "" {
-		options.StartAfter = root + from
+		from = root + from
 	}
-	err := s.server.do(ctx, func() error {
-		for info := range s.core.ListObjectsIter(ctx, s.options.Bucket, options) {
-			if info.Err != nil {
-				return info.Err
-			}
-			if name := strings.TrimPrefix(info.Key, root); checkName(name) == nil && !visit(Object{Name: name, Size: info.Size, Modified: info.LastModified}) {
+	for token := ""; ; {
+		var page minio.ListBucketV2Result
+		err := s.server.do(ctx, func() (err error) {
+			page, err = s.listPage(ctx, root+prefix, from, token)
+			return err
+		})
+		if err != nil {
+			return s.failed("listing", prefix, err)
+		}
+		for _, info := range page.Contents {
+			name := strings.TrimPrefix(info.Key, root)
+			if checkName(name) == nil && !visit(Object{Name: name, Size: info.Size, Modified: info.LastModified}) {
 				return nil
 			}
 		}
-		// The library ends quietly when it is told to stop: that is no list.
-		return ctx.Err()
-	})
-	return s.failed("listing", prefix, err)
+		if !page.IsTruncated {
+			return nil
+		}
+		token = page.NextContinuationToken
+	}
+}
+
+// listPage requests one page. The only method of the library that takes a continuation token takes no context.
+func (s *S3) listPage(ctx context.Context, prefix, from, token string) (minio.ListBucketV2Result, error) {
+	if err := ctx.Err(); err != nil {
+		return minio.ListBucketV2Result{}, err
+	}
+	var page minio.ListBucketV2Result
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		page, err = s.core.ListObjectsV2(s.options.Bucket, prefix, from, token, "", 0)
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return page, err
+	case <-ctx.Done():
+		return minio.ListBucketV2Result{}, ctx.Err()
+	}
 }
 
 // Delete implements Store. A bucket that has versions, as Amazon wants them for object lock, hides the object and keeps it as an earlier version.

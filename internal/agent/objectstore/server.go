@@ -328,7 +328,7 @@ func newTransport(store string, ca []byte, system bool) (*http.Transport, error)
 	}
 	return &http.Transport{
 		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: 30 * time.Second}).DialContext, TLSClientConfig: config,
-		TLSHandshakeTimeout: 10 * time.Second, IdleConnTimeout: time.Minute, MaxIdleConnsPerHost: atOnce + 1,
+		TLSHandshakeTimeout: 10 * time.Second, IdleConnTimeout: time.Minute, MaxIdleConnsPerHost: ParallelRequests,
 		// An object is stored as it is given.
 		DisableCompression: true,
 	}, nil

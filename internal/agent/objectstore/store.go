@@ -32,6 +32,9 @@ var (
 	ErrRetained = errors.New("the object is protected by the store's retention; delete it after that period, or change the retention")
 )
 
+// ParallelRequests is how many small requests, such as deletions, an agent sends at the same time.
+const ParallelRequests = 32
+
 // Store keeps objects by name. A name is a path of slash-separated elements.
 type Store interface {
 	// Put writes a new object, in constant memory however long the content is. Content of more than 48 GiB has a method Size that tells, as an int64, how

@@ -1,7 +1,6 @@
 package objectstore
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,8 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 	"syscall"
 	"time"
 )
@@ -179,43 +176,6 @@ func (v *Volume) RemovePartial(ctx context.Context, prefix string, before time.T
 		removed++
 	}
 	return removed, nil
-}
-
-// files are the files whose name begins with a prefix: those that are being written, or the objects.
-func (v *Volume) files(ctx context.Context, prefix string, unfinished bool) ([]Object, error) {
-	var all []Object
-	err := filepath.WalkDir(v.folder, func(path string, entry fs.DirEntry, err error) error {
-		if errors.Is(err, fs.ErrNotExist) && path != v.folder {
-			return nil // Deleted in the meantime.
-		}
-		if err == nil && entry.IsDir() && path == filepath.Join(v.folder, "lost+found") {
-			return fs.SkipDir // Of the file system, which lets nobody but root in.
-		}
-		if err == nil {
-			err = ctx.Err()
-		}
-		if err != nil {
-			return err
-		}
-		relative, err := filepath.Rel(v.folder, path)
-		name := filepath.ToSlash(relative)
-		if err != nil || !entry.Type().IsRegular() || strings.HasPrefix(entry.Name(), partial) != unfinished || !strings.HasPrefix(name, prefix) {
-			return err
-		}
-		info, err := entry.Info()
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil
-		}
-		if err == nil {
-			all = append(all, Object{Name: name, Size: info.Size(), Modified: info.ModTime()})
-		}
-		return err
-	})
-	if err != nil {
-		return nil, v.failed("listing", prefix, err)
-	}
-	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
-	return all, nil
 }
 
 // Delete implements Store. Folders stay: another writer may be about to use them.

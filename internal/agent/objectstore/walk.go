@@ -15,7 +15,7 @@ type Walker interface {
 	Walk(ctx context.Context, prefix, from string, visit func(Object) bool) error
 }
 
-// Walk visits all objects with a prefix. It keeps none of them in memory if the store is a [Walker]. A retry can repeat objects.
+// Walk visits all objects with a prefix. It keeps none of them in memory if the store is a [Walker].
 func Walk(ctx context.Context, s Store, prefix string, visit func(Object) bool) error {
 	if w, can := s.(Walker); can {
 		return w.Walk(ctx, prefix, "", visit)
@@ -34,9 +34,9 @@ func listAll(ctx context.Context, w Walker, prefix string) (all []Object, err er
 	if err != nil {
 		return nil, err
 	}
-	// Some servers do not sort, and a retry can repeat objects.
+	// Some servers do not sort.
 	slices.SortFunc(all, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
-	return slices.CompactFunc(all, func(a, b Object) bool { return a.Name == b.Name }), nil
+	return all, nil
 }
 
 // WithPrefix returns a copy of those objects of a sorted list whose names have a prefix.

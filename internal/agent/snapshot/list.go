@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 // Listed is a backup that is in a store.
@@ -59,22 +60,26 @@ func ListComplete(ctx context.Context, s objectstore.Store, prefix string) ([]Li
 func loadAll(ctx context.Context, s objectstore.Store, objects []objectstore.Object) ([]Listed, error) {
 	var all []Listed
 	for _, object := range objects {
-		folder, base := path.Split(object.Name)
-		cluster, name, err := ParsePath(strings.TrimSuffix(folder, "/"))
-		if base != ManifestName || err != nil {
-			continue // It is not ours.
+		location := path.Dir(object.Name)
+		if _, _, err := ParsePath(location); err == nil && path.Base(object.Name) == ManifestName {
+			all = append(all, Listed{Path: location, Modified: object.Modified})
 		}
-		m, err := Load(ctx, s, cluster, name)
-		switch {
-		case errors.Is(err, ErrNoBackup):
-			continue // Deleted in the meantime.
-		case err != nil && !isOfOne(err):
-			return nil, err
+	}
+	err := objectstore.ForEach(ctx, len(all), func(ctx context.Context, i int) error {
+		b := &all[i]
+		cluster, name, _ := ParsePath(b.Path)
+		b.Manifest, b.Err = Load(ctx, s, cluster, name)
+		if errors.Is(b.Err, ErrNoBackup) || isOfOne(b.Err) {
+			return nil
 		}
-		all = append(all, Listed{Path: cluster.folder(name), Manifest: m, Modified: object.Modified, Err: err})
+		return b.Err
+	})
+	if err != nil {
+		return nil, err
 	}
 	slices.SortFunc(all, func(a, b Listed) int { return strings.Compare(a.Path, b.Path) })
-	return all, nil
+	deletedMeanwhile := func(b Listed) bool { return errors.Is(b.Err, ErrNoBackup) }
+	return slices.DeleteFunc(all, deletedMeanwhile), nil
 }
 
 // isOfOne is whether an error is about a single manifest, so that others can be read all the same. A store may have moved old objects to cold storage, or have
@@ -113,14 +118,14 @@ func unfinished(ctx context.Context, s objectstore.Store, prefix string, now tim
 		switch folder, base := path.Split(object.Name); {
 		case base == ManifestName:
 			manifests[folder] = true
-		case strings.HasPrefix(base, snapshotName):
+		case task.IsBackupFile(base):
 			snapshots[folder]++
 		}
 	}
 	for _, object := range objects {
 		folder, base := path.Split(object.Name)
 		cluster, name, err := ParsePath(strings.TrimSuffix(folder, "/"))
-		if err != nil || !strings.HasPrefix(base, snapshotName) || !object.Modified.Before(before) {
+		if err != nil || base == ManifestName || !task.IsBackupFile(base) || !object.Modified.Before(before) {
 			continue
 		}
 		if manifests[folder] && snapshots[folder] == 1 {

@@ -145,29 +145,6 @@ func (m Manifest) write(ctx context.Context, s objectstore.Store) (Manifest, err
 	return first, err
 }
 
-// Delete removes a backup: first its manifest, by which it ends to be one. It can be repeated, and is no error if there is
-// nothing. If the store was told to keep an object, the error says so, and the others are removed.
-func Delete(ctx context.Context, s objectstore.Store, c Cluster, name string) error {
-	folder := c.folder(name)
-	if err := s.Delete(ctx, path.Join(folder, ManifestName)); err != nil {
-		return err
-	}
-	objects, err := s.List(ctx, folder+"/")
-	if err != nil {
-		return err
-	}
-	var retained error
-	for _, object := range objects {
-		switch err := s.Delete(ctx, object.Name); {
-		case errors.Is(err, objectstore.ErrRetained):
-			retained = err
-		case err != nil:
-			return err
-		}
-	}
-	return retained
-}
-
 // ErrNoBackup says that there is no manifest, and so no backup.
 var ErrNoBackup = errors.New("it has no manifest, so the backup was never finished or was deleted; choose another one")
 

@@ -65,13 +65,28 @@ func explain(ctx context.Context, k *cli.Client, pod *corev1.Pod, err error) err
 	if err == nil {
 		return nil
 	}
-	_, stopped := k.WhyStopped(ctx, pod.Name)
-	return cmp.Or(stopped, err)
+	if _, stopped := k.WhyStopped(ctx, pod.Name); stopped != nil {
+		return stopped
+	}
+	if _, is := errors.AsType[answerError](err); is {
+		return fmt.Errorf("%w\nThe plugin has version %s, and the agent's image is %s. If their versions differ, "+
+			"install the plugin of the operator's version", err, k.Version, pod.Spec.Containers[0].Image)
+	}
+	return err
 }
 
-// Incomplete is the error for an answer that has ended early, although the agent has reported no failure.
+// answerError is an error in reading the output of an agent. The format can change in any release.
+type answerError struct{ error }
+
+func (e answerError) Unwrap() error { return e.error }
+
+// Incomplete is the error for an answer that cannot be read to its end, although the agent has reported no failure.
 func Incomplete(cause error) error {
-	return cli.Unknown(fmt.Errorf("the agent's answer is incomplete: %w; the connection has ended early, as it does if the output is not read for a minute; retry", cause))
+	if !errors.Is(cause, io.EOF) && !errors.Is(cause, io.ErrUnexpectedEOF) {
+		return cli.Unknown(answerError{fmt.Errorf("cannot read the agent's answer: %w", cause)})
+	}
+	return cli.Unknown(answerError{fmt.Errorf("the agent's answer is incomplete: %w; the connection has ended early, "+
+		"as it does if the output is not read for a minute; retry", cause)})
 }
 
 // withIdleAgent starts a pod whose agent only waits, and deletes it after use has returned.

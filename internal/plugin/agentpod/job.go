@@ -53,7 +53,7 @@ func List(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, list 
 		return nil, err
 	}
 	defer k.DeleteJob(ctx, job)
-	pod, err := await(ctx, k, job)
+	pod, err := await(ctx, k, job, cmp.Or(k.Notes, io.Discard))
 	if err != nil {
 		return nil, err
 	}
@@ -68,23 +68,24 @@ func Delete(ctx context.Context, k *cli.Client, backup *v1alpha1.EtcdBackup, del
 		return err
 	}
 	defer k.DeleteJob(ctx, job)
-	if len(deletion.Clusters) > 0 {
-		pod, _, err := k.PodOf(ctx, job, hasStarted)
-		if err != nil {
-			return err
-		}
-		// The exit code has the result, so an error only ends the progress.
-		if log, err := k.Clientset.CoreV1().Pods(k.Namespace).GetLogs(pod.Name, &corev1.PodLogOptions{Container: jobs.AgentContainer, Follow: true}).Stream(ctx); err == nil {
-			for lines := bufio.NewScanner(log); lines.Scan(); {
-				if strings.HasPrefix(lines.Text(), task.DeletionProgress) {
-					fmt.Fprintln(progress, lines.Text())
-				}
-			}
-			_ = log.Close()
+	_, err = await(ctx, k, job, progress)
+	return err
+}
+
+// printProgress copies the progress in an agent's log until the log ends. The exit code has the result, so an error
+// only ends the progress.
+func printProgress(ctx context.Context, k *cli.Client, pod *corev1.Pod, out io.Writer) {
+	options := &corev1.PodLogOptions{Container: jobs.AgentContainer, Follow: true}
+	log, err := k.Clientset.CoreV1().Pods(k.Namespace).GetLogs(pod.Name, options).Stream(ctx)
+	if err != nil {
+		return
+	}
+	defer log.Close()
+	for lines := bufio.NewScanner(log); lines.Scan(); {
+		if progress, is := bytes.CutPrefix(lines.Bytes(), []byte(task.ProgressPrefix)); is {
+			fmt.Fprintln(out, printable.Line(progress))
 		}
 	}
-	_, err = await(ctx, k, job)
-	return err
 }
 
 func hasStarted(s *corev1.ContainerStatus) bool {
@@ -101,9 +102,15 @@ func start(ctx context.Context, k *cli.Client, prefix string, backup *v1alpha1.E
 	return job, k.CreateJob(ctx, job)
 }
 
-// await returns the pod of a Job once its agent has succeeded.
-func await(ctx context.Context, k *cli.Client, job *batchv1.Job) (*corev1.Pod, error) {
-	pod, agent, err := k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool { return s.State.Terminated != nil })
+// await prints the progress of an agent, and returns its pod once it has succeeded.
+func await(ctx context.Context, k *cli.Client, job *batchv1.Job, progress io.Writer) (*corev1.Pod, error) {
+	pod, agent, err := k.PodOf(ctx, job, hasStarted)
+	if err == nil {
+		printProgress(ctx, k, pod, progress)
+	}
+	if err == nil && agent.State.Terminated == nil {
+		pod, agent, err = k.PodOf(ctx, job, func(s *corev1.ContainerStatus) bool { return s.State.Terminated != nil })
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -134,34 +141,39 @@ func readLog(ctx context.Context, k *cli.Client, pod *corev1.Pod) ([]task.Found,
 	if err != nil {
 		return nil, fmt.Errorf("reading the log of pod %s/%s: %w", pod.Namespace, pod.Name, cli.OrCause(ctx, err))
 	}
-	for line := range bytes.Lines(lines) {
-		var found task.Found
-		if json.Unmarshal(line, &found) == nil && found.End != nil && found.End.Only != "" {
-			fmt.Fprintf(cmp.Or(k.Notes, io.Discard), "Listed only %s, because the store denies listing more\n", printable.Line([]byte(found.End.Only)))
-		}
+	all, end, err := parseFound(lines)
+	notes := cmp.Or(k.Notes, io.Discard)
+	if end.Only != "" {
+		fmt.Fprintf(notes, "Listed only %s, because the store denies listing more\n", printable.Line([]byte(end.Only)))
 	}
-	return parseFound(lines)
+	if len(end.Skipped) > 0 {
+		skipped := printable.Line([]byte(strings.Join(end.Skipped, ", ")))
+		fmt.Fprintf(notes, "Skipped directories that the agent may not read: %s\n", skipped)
+	}
+	return all, err
 }
 
 // parseFound reads what an agent has listed, which has to be all of it. Libraries of the agent may write into the same log: what is no
 // thing that was found is passed over, and the end tells how many there are.
-func parseFound(lines []byte) ([]task.Found, error) {
+func parseFound(lines []byte) ([]task.Found, task.FoundEnd, error) {
 	all, passed := []task.Found{}, ""
 	for line := range strings.Lines(string(lines)) {
 		var found task.Found
-		if err := json.Unmarshal([]byte(line), &found); err != nil || found == (task.Found{}) {
+		switch err := json.Unmarshal([]byte(line), &found); {
+		case strings.HasPrefix(line, task.ProgressPrefix):
+		case err != nil || found == (task.Found{}):
 			passed = strings.TrimSpace(line)
-			continue
+		case found.End == nil:
+			all = append(all, found)
+		case found.End.Count == len(all):
+			return all, *found.End, nil
+		default:
+			return nil, task.FoundEnd{}, answerError{fmt.Errorf(
+				"the agent found %d entries, but only %d were received: narrow the list with --prefix", found.End.Count, len(all))}
 		}
-		if end := found.End; end != nil && end.Count == len(all) {
-			return all, nil
-		} else if end != nil {
-			return nil, fmt.Errorf("the agent found %d entries, but only %d were received: retry, or narrow the list with --prefix", end.Count, len(all))
-		}
-		all = append(all, found)
 	}
 	if passed != "" {
-		return nil, fmt.Errorf("the agent's list is incomplete and ends with %q: retry with a plugin of the same version as the operator", passed)
+		return nil, task.FoundEnd{}, answerError{fmt.Errorf("the agent's list is incomplete and ends with %.200q", passed)}
 	}
-	return nil, errors.New("the agent's list is incomplete: retry")
+	return nil, task.FoundEnd{}, answerError{errors.New("the agent's list is incomplete")}
 }

@@ -43,6 +43,8 @@ type Client struct {
 	Namespace string
 	// NamespaceGiven reports whether the namespace comes from --namespace instead of the kubeconfig.
 	NamespaceGiven bool
+	// Version is that of the plugin.
+	Version string
 	// Pods has the flags of a command that runs pods.
 	Pods PodOptions
 	// Notes is where is told what a command waits for; nil if nowhere.
@@ -57,8 +59,8 @@ func (c *Kubeconfig) Connect() (*Client, error) {
 		return nil, fmt.Errorf("loading the kubeconfig: %w", err)
 	}
 	hideElapsedDuringLogin(config)
-	// As many requests as kubectl makes. With client-go's own limit some plans took a minute.
-	config.QPS, config.Burst = 50, 300
+	// With client-go's own limit, plans and the deletion of many EtcdBackups take minutes.
+	config.QPS, config.Burst = 300, 300
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
 	config.WarningHandler = rest.NewWarningWriter(standardError(), rest.WarningWriterOptions{Deduplicate: true})
 	k := &Client{Config: config, Notes: standardError()}

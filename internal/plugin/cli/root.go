@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
@@ -25,9 +27,14 @@ func NewRoot(access *Access, groups ...Group) *cobra.Command {
 		RunE:          func(command *cobra.Command, _ []string) error { return command.Help() },
 	}
 	root.SetFlagErrorFunc(wrongFlag)
+	root.PersistentPreRunE = checkTimeout
 	tracked := &Access{Version: access.Version, Connect: func() (*Client, error) {
 		root.Annotations[connectedAnnotation] = "true"
-		return access.Connect()
+		k, err := access.Connect()
+		if err == nil {
+			k.Version = access.Version
+		}
+		return k, err
 	}}
 	for _, group := range groups {
 		root.AddGroup(&cobra.Group{ID: group.Title, Title: group.Title + ":"})
@@ -39,4 +46,12 @@ func NewRoot(access *Access, groups ...Group) *cobra.Command {
 	}
 	sayUsage(root)
 	return root
+}
+
+// checkTimeout refuses a --timeout that would end the command at once.
+func checkTimeout(command *cobra.Command, _ []string) error {
+	if timeout, err := command.Flags().GetDuration("timeout"); err == nil && timeout <= 0 {
+		return fmt.Errorf("--timeout is %s: pass a positive duration, such as 10m or 24h", timeout)
+	}
+	return nil
 }

@@ -76,29 +76,50 @@ func listCommand(access *cli.Access) *cobra.Command {
 }
 
 // The states of a cluster in a listing.
-const stateRunning, stateContinued, stateDismissed, stateDeleted, stateUnknown = "running", "continued", "dismissed", "deleted", "unknown"
+const (
+	stateRunning   = "running"
+	stateExternal  = "external"
+	stateContinued = "continued"
+	stateDismissed = "dismissed"
+	stateDeleted   = "deleted"
+	stateUnknown   = "unknown"
+)
 
 // markClusters sets the state of each cluster. One in a namespace that the user cannot read may still exist.
 func markClusters(ctx context.Context, k *cli.Client, found []task.Found) {
-	all := lineage.Clusters(found)
+	all, external := lineage.Clusters(found), externalDirectories(found)
+	live, errs := map[string]*v1alpha1.EtcdCluster{}, map[string]error{}
 	for _, f := range found {
 		if f.Cluster == nil {
 			continue
 		}
-		live, c := &v1alpha1.EtcdCluster{}, lineage.Find(all, f.Cluster.Cluster)
-		switch err := k.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: c.Name}, live); {
-		case err == nil && string(live.UID) == c.UID:
+		name := seriesOf(f.Cluster.Cluster)
+		if live[name] == nil {
+			live[name] = &v1alpha1.EtcdCluster{}
+			errs[name] = k.Get(ctx, client.ObjectKey{Namespace: f.Cluster.Namespace, Name: f.Cluster.Name}, live[name])
+		}
+		switch {
+		case errs[name] == nil && string(live[name].UID) == f.Cluster.UID:
 			f.Cluster.State = stateRunning
-		case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Name == c.Name && other.Continues(c) }):
-			f.Cluster.State = stateContinued
-		case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Dismisses(c) }):
-			f.Cluster.State = stateDismissed
-		case client.IgnoreNotFound(err) == nil:
-			f.Cluster.State = stateDeleted
+		case external[f.Cluster.Cluster]:
+			f.Cluster.State = stateExternal
 		default:
-			f.Cluster.State = stateUnknown
+			f.Cluster.State = stateOfEarlier(all, lineage.Find(all, f.Cluster.Cluster), errs[name])
 		}
 	}
+}
+
+// stateOfEarlier returns the state of a cluster that was not found in Kubernetes. err is the result of that request.
+func stateOfEarlier(all []*lineage.Cluster, c *lineage.Cluster, err error) string {
+	switch {
+	case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Name == c.Name && other.Continues(c) }):
+		return stateContinued
+	case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Dismisses(c) }):
+		return stateDismissed
+	case client.IgnoreNotFound(err) == nil:
+		return stateDeleted
+	}
+	return stateUnknown
 }
 
 // markBackups adds the EtcdBackups of the namespace to the backups that they refer to, and drops the stored specs.

@@ -11,11 +11,10 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/wait"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/agentpod"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/protect/source"
@@ -65,6 +64,8 @@ type deletion struct {
 	settings *v1alpha1.EtcdBackup
 	// found is the listing, if the deletion needs one.
 	found []task.Found
+	// external has the directories in it that belong to the series of an external etcd.
+	external map[task.Cluster]bool
 
 	// targets and clusters are what is deleted.
 	targets  []deletionTarget
@@ -101,6 +102,7 @@ func (d *deletion) run(ctx context.Context, out, progress io.Writer) error {
 	if err := d.check(ctx); err != nil {
 		return err
 	}
+	d.noteExemptions()
 	switch {
 	case len(d.targets)+len(d.clusters) == 0:
 		return d.report(ctx, out, "", "Nothing to delete\n")
@@ -182,50 +184,47 @@ func (d *deletion) check(ctx context.Context) (err error) {
 	return d.runAgent(ctx, true, io.Discard)
 }
 
+// noteExemptions names the EtcdBackups that are deleted although the user has exempted them from retention.
+func (d *deletion) noteExemptions() {
+	for _, target := range d.targets {
+		for _, object := range target.objects {
+			if catalog.ExemptFromRetention(object) {
+				d.notes = append(d.notes, fmt.Sprintf("Warning: this includes etcdbackup/%s, which has the annotation %s",
+					object.Name, v1alpha1.AnnotationKeep))
+			}
+		}
+	}
+}
+
 // remove deletes the EtcdBackups before the data, so that an interruption leaves none whose data is gone.
 func (d *deletion) remove(ctx context.Context, progress io.Writer) error {
 	var objects []*v1alpha1.EtcdBackup
 	for _, target := range d.targets {
 		objects = append(objects, target.objects...)
 	}
-	// The operator deletes the data of some of them, so the oldest are first.
-	slices.SortStableFunc(objects, func(a, b *v1alpha1.EtcdBackup) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	for _, object := range objects {
-		if err := client.IgnoreNotFound(d.k.Delete(ctx, object, client.Preconditions{UID: &object.UID})); err != nil {
-			return fmt.Errorf("deleting EtcdBackup %s: %w", object.Name, err)
-		}
-	}
-	for _, object := range objects {
-		if err := d.awaitGone(ctx, object); err != nil {
-			return fmt.Errorf("waiting for the operator to release EtcdBackup %s: %w", object.Name, cli.OrCause(ctx, err))
-		}
+	if err := deleteObjects(ctx, d.k, objects, progress); err != nil {
+		return err
 	}
 	return d.runAgent(ctx, false, progress)
 }
 
-// awaitGone waits for the finalizer, which stops the backup's agents and waits for any restore that reads it.
-func (d *deletion) awaitGone(ctx context.Context, object *v1alpha1.EtcdBackup) error {
-	return wait.PollUntilContextCancel(ctx, cli.PollInterval, true, func(ctx context.Context) (bool, error) {
-		live := &v1alpha1.EtcdBackup{}
-		if err := d.k.Get(ctx, client.ObjectKeyFromObject(object), live); err != nil || live.UID != object.UID {
-			return true, client.IgnoreNotFound(err)
-		}
-		if c := cli.Condition(live.Status.Conditions, v1alpha1.ConditionComplete); c.Reason == v1alpha1.ReasonDeletionFailed {
-			return false, fmt.Errorf("%s: %s", c.Reason, c.Message)
-		}
-		return false, nil
-	})
-}
+// pathsPerAgent keeps the Job of an agent below the size limit of Kubernetes objects.
+const pathsPerAgent = 5000
 
 func (d *deletion) runAgent(ctx context.Context, dryRun bool, progress io.Writer) error {
-	order := task.BackupDeletion{Paths: map[string]bool{}, Clusters: d.clusters, DryRun: dryRun}
-	for _, target := range d.targets {
-		if len(d.clusters) == 0 {
-			// An EtcdBackup may have lost its data, and the operator deletes the data of some together with the object.
-			order.Paths[target.path] = dryRun && len(target.objects) == 0
+	if len(d.clusters) > 0 {
+		return agentpod.Delete(ctx, d.k, d.settings, task.BackupDeletion{Clusters: d.clusters}, progress)
+	}
+	for targets := range slices.Chunk(d.targets, pathsPerAgent) {
+		order := task.BackupDeletion{Paths: map[string]bool{}, DryRun: dryRun}
+		for _, target := range targets {
+			order.Paths[target.path] = dryRun && len(target.objects) == 0 // An EtcdBackup may have lost its data.
+		}
+		if err := agentpod.Delete(ctx, d.k, d.settings, order, progress); err != nil {
+			return err
 		}
 	}
-	return agentpod.Delete(ctx, d.k, d.settings, order, progress)
+	return nil
 }
 
 func (d *deletion) describe(verb string) string {

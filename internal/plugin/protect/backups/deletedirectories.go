@@ -45,6 +45,7 @@ func (d *deletion) selectInDirectories(ctx context.Context, u *storeUsers) (err 
 			prefixes, d.found = append(prefixes, prefix), append(d.found, found...)
 		}
 	}
+	d.external = externalDirectories(d.found)
 	if !d.before.IsZero() {
 		d.selectOld(ctx, u)
 		return nil
@@ -68,7 +69,7 @@ func (d *deletion) selectInDirectories(ctx context.Context, u *storeUsers) (err 
 		return lineage.Find(all, a.Cluster).Time().Compare(lineage.Find(all, b.Cluster).Time())
 	})
 	for _, c := range d.clusters {
-		if idle := time.Since(c.Modified); idle < recentWrite {
+		if idle := time.Since(c.Modified); idle < recentWrite && !d.external[c.Cluster] {
 			d.notes = append(d.notes, fmt.Sprintf("Warning: %s was last written at %s. Its cluster may still be running in another Kubernetes cluster", c.Path(), human.Time(c.Modified)))
 		}
 		d.noteOtherStore(lineage.Find(all, c.Cluster))
@@ -86,7 +87,9 @@ func (d *deletion) checkNames() error {
 	ambiguous := false
 	for _, c := range d.clusters {
 		described = append(described, fmt.Sprintf("\n  %s, last written at %s", c.Path(), human.Time(c.Modified)))
-		shared := slices.ContainsFunc(d.clusters, func(other task.FoundCluster) bool { return other.UID != c.UID && other.Name == c.Name })
+		shared := slices.ContainsFunc(d.clusters, func(other task.FoundCluster) bool {
+			return other.UID != c.UID && other.Name == c.Name && (!d.external[c.Cluster] || !d.external[other.Cluster])
+		})
 		ambiguous = ambiguous || shared && time.Since(c.Modified) < recentWrite && !slices.Contains(d.directories, c.Path())
 	}
 	if !ambiguous {
@@ -118,8 +121,15 @@ func (d *deletion) noteOtherStore(c *lineage.Cluster) {
 func (d *deletion) selectOld(ctx context.Context, u *storeUsers) {
 	d.notes = append(d.notes, "--older-than selects the backups from before "+human.Time(d.before))
 	kept := map[string]string{}
+	series := map[string]bool{}
 	for _, c := range lineage.Clusters(d.found) {
-		kept[c.Backup.Path] = "a recovery of its cluster uses it"
+		source := path.Join(seriesOf(c.Cluster), c.Backup.Stored.ClusterID)
+		if !d.external[c.Cluster] {
+			kept[c.Backup.Path] = "a recovery of its cluster uses it"
+		} else if !series[source] { // The newest comes first.
+			series[source] = true
+			kept[c.Backup.Path] = cmp.Or(kept[c.Backup.Path], "it is the latest backup of its external etcd")
+		}
 	}
 	for i := range u.clusters.Items {
 		for _, name := range catalog.CurrentBackups(&u.clusters.Items[i], u.backups.Items) {

@@ -1,6 +1,7 @@
 package backups
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -151,4 +152,51 @@ func TestBackupsList_MarksEachCluster(t *testing.T) {
 	if want := []string{"a continued", "x dismissed", "y deleted", "b running"}; !slices.Equal(states, want) || found[len(found)-1].Total.Size != 4*2048 {
 		t.Errorf("got %v, want %v: %s", states, want, output)
 	}
+}
+
+func TestBackupsDelete_NamesKeptBackupsAndLeavesTheDataToItsOwnAgent(t *testing.T) {
+	content := []task.Found{foundBackup("a", 0, 10)}
+	inStore := func(b *v1alpha1.EtcdBackup) { b.Status.Path = content[0].Backup.Path }
+	kept, scheduled := storedBackup("kept", inStore), storedBackup("scheduled", inStore)
+	kept.Annotations = map[string]string{v1alpha1.AnnotationKeep: "true"}
+	scheduled.Labels, scheduled.Finalizers = map[string]string{v1alpha1.LabelScheduledFor: "db"}, []string{"test/hold"}
+	k := clientWithStore(t, content, new([]string), kept, scheduled)
+	command := "backups delete default/db/a --image agent --store " + plugintest.SavedAs(t, "s3: {bucket: b}", false)
+	if output, err := run(t, k, command+" --dry-run"); err != nil || !strings.Contains(output, "includes etcdbackup/kept") {
+		t.Errorf("%v: %s", err, output)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	progress := firstLine{stop: cancel}
+	if err := deleteObjects(ctx, k, []*v1alpha1.EtcdBackup{scheduled}, &progress); err == nil || !strings.Contains(progress.text, " of 1") {
+		t.Errorf("the command should show that it waits for a finalizer: %v: %s", err, progress.text)
+	}
+	if err := k.Get(t.Context(), client.ObjectKeyFromObject(scheduled), scheduled); err != nil {
+		t.Fatal(err)
+	}
+	if scheduled.Spec.DeletionPolicy != v1alpha1.BackupRetain {
+		t.Error("the operator would start a pod to delete the data")
+	}
+}
+
+func TestBackupsList_RefusesATimeoutThatEndsItAtOnce(t *testing.T) {
+	k := plugintest.ClientWith(t)
+	command := "backups list --image agent:v9.0.0 --store " + plugintest.SavedAs(t, "s3: {bucket: b}", false)
+	for timeout, want := range map[string]string{"0": "pass a positive duration", "-1s": "pass a positive duration"} {
+		if _, err := run(t, k, command+" --timeout "+timeout); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("--timeout %s: got %v, want %q", timeout, err, want)
+		}
+	}
+}
+
+// firstLine ends a command when it prints something.
+type firstLine struct {
+	text string
+	stop func()
+}
+
+func (f *firstLine) Write(p []byte) (int, error) {
+	f.text += string(p)
+	f.stop()
+	return len(p), nil
 }

@@ -34,33 +34,50 @@ type storeUsers struct {
 	backups  v1alpha1.EtcdBackupList
 	restores v1alpha1.EtcdRestoreList
 	clusters v1alpha1.EtcdClusterList
-	// everywhere has the EtcdBackups of all namespaces. It is nil if the user may not list them.
-	everywhere *v1alpha1.EtcdBackupList
+	uses     []catalog.Use
+	// byPath has the EtcdBackups by their paths in the store.
+	byPath map[string][]*v1alpha1.EtcdBackup
+	// everywhere is the same for all namespaces. It is nil if the user may not list them.
+	everywhere map[string][]*v1alpha1.EtcdBackup
 }
 
 func listStoreUsers(ctx context.Context, k *cli.Client, store *v1alpha1.BackupStore) (*storeUsers, error) {
-	u := &storeUsers{k: k, store: store, everywhere: &v1alpha1.EtcdBackupList{}}
+	u := &storeUsers{k: k, store: store}
 	for _, list := range []client.ObjectList{&u.backups, &u.restores, &u.clusters} {
 		if err := k.List(ctx, list, client.InNamespace(k.Namespace)); err != nil {
 			return nil, err
 		}
 	}
-	if err := k.List(ctx, u.everywhere); apierrors.IsForbidden(err) {
-		u.everywhere = nil
-	} else if err != nil {
+	u.uses = catalog.Uses(u.clusters.Items, u.restores.Items, u.backups.Items)
+	u.byPath = u.indexByPath(u.backups.Items)
+	var all v1alpha1.EtcdBackupList
+	if err := k.List(ctx, &all); err == nil {
+		u.everywhere = u.indexByPath(all.Items)
+	} else if !apierrors.IsForbidden(err) {
 		return nil, err
 	}
 	return u, nil
 }
 
+func (u *storeUsers) indexByPath(backups []v1alpha1.EtcdBackup) map[string][]*v1alpha1.EtcdBackup {
+	index := map[string][]*v1alpha1.EtcdBackup{}
+	for i := range backups {
+		location := u.pathOf(&backups[i])
+		index[location] = append(index[location], &backups[i])
+	}
+	return index
+}
+
 // targets resolves paths and names of EtcdBackups. Its error names each backup that must not be deleted.
 func (u *storeUsers) targets(ctx context.Context, args []string) (targets []deletionTarget, _ error) {
 	var refusals []error
+	seen := map[string]bool{}
 	for _, arg := range args {
 		target, err := u.target(ctx, arg)
 		if err != nil {
 			refusals = append(refusals, fmt.Errorf("cannot delete %q: %w", arg, err))
-		} else if !slices.ContainsFunc(targets, func(other deletionTarget) bool { return other.path == target.path }) {
+		} else if !seen[target.path] {
+			seen[target.path] = true
 			targets = append(targets, target)
 		}
 	}
@@ -76,11 +93,8 @@ func (u *storeUsers) target(ctx context.Context, arg string) (target deletionTar
 	if err := cmp.Or(checkBackupPath(target.path, u.k.Namespace), u.checkUses(target.path), u.checkClusters(target.path)); err != nil {
 		return target, err
 	}
-	for i := range u.backups.Items {
-		b := &u.backups.Items[i]
+	for _, b := range u.byPath[target.path] {
 		switch {
-		case u.pathOf(b) != target.path:
-			continue
 		case !jobs.SameStore(storeOf(b), u.store):
 			return target, fmt.Errorf("EtcdBackup %s refers to it at another endpoint, which may serve the same bucket: "+
 				"pass that store with --store", b.Name)
@@ -142,7 +156,7 @@ func checkBackupPath(location, namespace string) error {
 }
 
 func (u *storeUsers) checkUses(location string) error {
-	for _, use := range catalog.Uses(u.clusters.Items, u.restores.Items, u.backups.Items) {
+	for _, use := range u.uses {
 		source := u.pathOf(use.Backup)
 		if source == location || use.ReadsArchive && path.Dir(source) == path.Dir(location) && task.IsBase(path.Base(location)) {
 			return errors.New(use.Reason)
@@ -193,20 +207,20 @@ func (u *storeUsers) checkOtherNamespaces(ctx context.Context, target deletionTa
 		return nil // A PVC in another namespace only has the same name.
 	}
 	others, err := u.visibleBackups(ctx, target)
-	for i := range others {
+	for _, b := range others {
 		// Any namespace can name a path. It counts once the data was shared with that namespace, or was read there.
-		b := &others[i]
-		if b.Namespace != u.k.Namespace && u.pathOf(b) == target.path && (b.Spec.From != nil || b.Status.CompletedAt != nil) {
+		if b.Namespace != u.k.Namespace && (b.Spec.From != nil || b.Status.CompletedAt != nil) {
 			return fmt.Errorf("EtcdBackup %s/%s refers to it: delete that first", b.Namespace, b.Name)
 		}
 	}
 	return err
 }
 
-// visibleBackups returns all EtcdBackups or, with fewer permissions, those in the namespaces that a backup is shared with.
-func (u *storeUsers) visibleBackups(ctx context.Context, target deletionTarget) (all []v1alpha1.EtcdBackup, err error) {
+// visibleBackups returns the EtcdBackups of a target in all namespaces or, with fewer permissions, in those that it is
+// shared with.
+func (u *storeUsers) visibleBackups(ctx context.Context, target deletionTarget) (all []*v1alpha1.EtcdBackup, err error) {
 	if u.everywhere != nil {
-		return u.everywhere.Items, nil
+		return u.everywhere[target.path], nil
 	}
 	for _, b := range target.objects {
 		for _, namespace := range b.Spec.SharedWith {
@@ -215,7 +229,7 @@ func (u *storeUsers) visibleBackups(ctx context.Context, target deletionTarget) 
 				return nil, fmt.Errorf("namespace %s may use it; if it does not, remove it from spec.sharedWith of EtcdBackup %s: %w",
 					namespace, b.Name, err)
 			}
-			all = append(all, list.Items...)
+			all = append(all, u.indexByPath(list.Items)[target.path]...)
 		}
 	}
 	return all, nil

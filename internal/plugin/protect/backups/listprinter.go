@@ -23,8 +23,12 @@ func printFound(to io.Writer, all []task.Found) error {
 		}
 		return found.Backup.Stored.Ended
 	}
+	for _, c := range joinSeries(all) {
+		clusters = append(clusters, fmt.Sprintf("%s\t%s\t%s\t%d\t%s\t%s", c.Path(), c.State, human.Time(c.Modified),
+			c.Objects, human.Size(c.ArchiveSize), human.Size(c.Size)))
+	}
 	for _, found := range slices.SortedStableFunc(slices.Values(all), func(a, b task.Found) int { return ended(b).Compare(ended(a)) }) {
-		switch b, a, c, total := found.Backup, found.Archive, found.Cluster, found.Total; {
+		switch b, a, total := found.Backup, found.Archive, found.Total; {
 		case b != nil && b.Problem != "":
 			notes = append(notes, fmt.Sprintf("%s cannot be used: %s", b.Path, b.Problem))
 		case b != nil:
@@ -39,8 +43,6 @@ func printFound(to io.Writer, all []task.Found) error {
 			for _, lag := range a.Lags {
 				notes = append(notes, fmt.Sprintf("%s can be restored only to revisions, not to times, from %s to %s, because %s", a.Cluster.Path(), human.Time(lag.From), human.Time(lag.Until), lag.Cause))
 			}
-		case c != nil:
-			clusters = append(clusters, fmt.Sprintf("%s\t%s\t%s\t%d\t%s\t%s", c.Path(), c.State, human.Time(c.Modified), c.Objects, human.Size(c.ArchiveSize), human.Size(c.Size)))
 		case total != nil:
 			clusters = append(clusters, fmt.Sprintf("Total\t\t\t%d\t%s\t%s", total.Objects, human.Size(total.ArchiveSize), human.Size(total.Size)))
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -31,21 +30,28 @@ func printUnmatched(ctx context.Context, k *cli.Client, out io.Writer, l listing
 	if err := k.List(ctx, &all, client.InNamespace(k.Namespace)); err != nil {
 		return err
 	}
+	listed, adopted := map[string]bool{}, map[string]bool{}
+	for _, f := range l.found {
+		if f.Backup != nil {
+			listed[f.Backup.Path] = true
+		}
+	}
+	for i := range all.Items {
+		if status := &all.Items[i].Status; jobs.SameStore(status.Store, l.store) {
+			adopted[status.Path] = true
+		}
+	}
 	for i := range all.Items {
 		b := &all.Items[i]
 		if !l.covers(b) {
 			continue
 		}
-		listed := slices.ContainsFunc(l.found, func(f task.Found) bool { return f.Backup != nil && f.Backup.Path == b.Status.Path })
-		adopted := slices.ContainsFunc(all.Items, func(other v1alpha1.EtcdBackup) bool {
-			return other.Status.Path == b.Status.Path && jobs.SameStore(other.Status.Store, l.store)
-		})
 		switch {
-		case !listed && jobs.SameStore(b.Status.Store, l.store):
+		case !listed[b.Status.Path] && jobs.SameStore(b.Status.Store, l.store):
 			fmt.Fprintf(out, "EtcdBackup %s is missing from this store, and cannot be restored\n", b.Name)
-		case !listed:
+		case !listed[b.Status.Path]:
 			fmt.Fprintf(out, "EtcdBackup %s is not in this store; restoring it needs the store in its status.store\n", b.Name)
-		case !adopted && l.cluster != "":
+		case !adopted[b.Status.Path] && l.cluster != "":
 			fmt.Fprintf(out, "EtcdBackup %s refers to another store. To use its data in this one, run: %s\n",
 				b.Name, kubectl.Cluster(k.Namespace, l.cluster).AdoptBackup(b.Status.Path))
 		}

@@ -29,6 +29,8 @@ func ParseTime(flag, text string, now time.Time) (time.Time, error) {
 	switch {
 	case !ok:
 		return at, fmt.Errorf("--%s %q is not a time: write it like '10m ago', 14:05, 'yesterday 14:05', '2026-03-01 14:05:30' or 2026-03-01T13:05:30Z", flag, text)
+	case at.Year() <= 1: // Scripts print an unset time like this, and it would mean that the flag is unset.
+		return at, fmt.Errorf("--%s %q is an unset time: pass the time that you mean", flag, text)
 	case at.After(now.Add(time.Minute)): // Clocks differ a little.
 		return at, fmt.Errorf("--%s %q is in the future: it was read as %s; for an earlier day, add the date or 'yesterday'", flag, text, DescribeTime(at))
 	}
