@@ -16,8 +16,9 @@ tests:
       - eval_time: 3m
         alertname: EtcdBackupFailed
         exp_alerts:
-          - exp_labels: {severity: warning, namespace: a, cluster: demo}
+          - exp_labels: {severity: warning, class: backup, namespace: a, cluster: demo}
             exp_annotations:
+              reason: BackupFailed
               summary: A scheduled backup of an etcd cluster has failed
               description: >-
                 The newest scheduled backup of a/demo failed, or does not match the data of the cluster. For the cause, run: kubectl describe
@@ -34,8 +35,8 @@ tests:
       - expr: ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing"}
         eval_time: 10m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
-          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", namespace="b", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", class="backup", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing", severity="critical", class="backup", namespace="b", cluster="demo"}', value: 1}
       - {expr: 'ALERTS{alertname="EtcdBackupDataMissing", alertstate="firing"}', eval_time: 25h, exp_samples: []}
   - name: one that is overdue has an hour left to be made, and one that is not due says nothing
     interval: 2m
@@ -50,7 +51,7 @@ tests:
       - expr: ALERTS{alertname="EtcdBackupOverdue", alertstate="firing"}
         eval_time: 2h10m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdBackupOverdue", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupOverdue", alertstate="firing", severity="critical", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: nothing was proven good for a day
     interval: 4m
     input_series:
@@ -63,7 +64,7 @@ tests:
       - expr: ALERTS{alertname="EtcdBackupUnverified", alertstate="firing"}
         eval_time: 26h
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdBackupUnverified", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupUnverified", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: an unusable private key alerts within an hour
     interval: 1m
     input_series:
@@ -73,7 +74,7 @@ tests:
       - expr: ALERTS{alertname="EtcdBackupKeyUnusable", alertstate="firing"}
         eval_time: 20m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdBackupKeyUnusable", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdBackupKeyUnusable", alertstate="firing", severity="critical", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: an archiver may lag for a while, as far as its own target allows
     interval: 1m
     input_series:
@@ -86,7 +87,7 @@ tests:
       - expr: ALERTS{alertname="EtcdArchiverLags", alertstate="firing"}
         eval_time: 8m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdArchiverLags", alertstate="firing", severity="warning", namespace="a", cluster="demo", pod="a-1"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdArchiverLags", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo", pod="a-1"}', value: 1}
   - name: a restore that failed
     interval: 1m
     input_series:
@@ -131,7 +132,7 @@ tests:
       - expr: ALERTS{alertname="EtcdDrillFailed", alertstate="firing"}
         eval_time: 2m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdDrillFailed", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdDrillFailed", alertstate="firing", severity="critical", class="backup", namespace="a", cluster="demo"}', value: 1}
       - {expr: 'ALERTS{alertname="EtcdDrillFailed", alertstate="firing"}', eval_time: 3m, exp_samples: []}
   - name: drills that are overdue have an hour left, and those that are not due say nothing
     interval: 2m
@@ -146,7 +147,7 @@ tests:
       - expr: ALERTS{alertname="EtcdDrillOverdue", alertstate="firing"}
         eval_time: 2h10m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdDrillOverdue", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdDrillOverdue", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: no pod of the operator answers; a cluster, an agent and another operator are not taken for it
     interval: 1m
     input_series:
@@ -363,11 +364,11 @@ tests:
       - {series: 'etcd_operator_cluster_archiver_ready{pod="operator", namespace="a", cluster="demo"}', values: "1 0x30"}
       - {series: 'etcd_operator_cluster_archiver_ready{pod="operator", namespace="b", cluster="demo"}', values: "1x30"}
     promql_expr_test:
-      - {expr: 'ALERTS{alertname="EtcdArchiverDown", alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - {expr: 'ALERTS{alertname="EtcdArchiverDown", alertstate="firing"}', eval_time: 3m, exp_samples: []}
       - expr: ALERTS{alertname="EtcdArchiverDown", alertstate="firing"}
-        eval_time: 7m
+        eval_time: 4m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdArchiverDown", alertstate="firing", severity="critical", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdArchiverDown", alertstate="firing", severity="critical", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: a secondary store that is more than an hour behind
     interval: 1m
     input_series:
@@ -378,7 +379,7 @@ tests:
       - expr: ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing"}
         eval_time: 70m
         exp_samples:
-          - {labels: 'ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing", severity="warning", namespace="a", cluster="demo"}', value: 1}
+          - {labels: 'ALERTS{alertname="EtcdSecondaryStoreLags", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo"}', value: 1}
   - name: a mirror that does not keep up
     interval: 1m
     input_series:

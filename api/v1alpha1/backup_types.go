@@ -45,9 +45,9 @@ type BackupSpec struct {
 	Verification BackupVerification `json:"verification,omitzero"`
 
 	// Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
-	// +kubebuilder:default={keepLast: 7, keepDaily: 7}
+	// Defaults to {keepLast: 7, keepDaily: 7}.
 	// +optional
-	Retention BackupRetention `json:"retention,omitzero"`
+	Retention *BackupRetention `json:"retention,omitempty"`
 
 	// Drill schedules restore tests, which measure the recovery time (RTO).
 	// +optional
@@ -99,7 +99,7 @@ type BackupVerification struct {
 	Every int32 `json:"every,omitempty"`
 }
 
-// BackupRetention keeps a scheduled backup if any rule matches it. If all rules are unset or 0, all backups are kept.
+// BackupRetention keeps a scheduled backup if any rule matches it. With {}, or if all rules are 0, all backups are kept.
 type BackupRetention struct {
 	// KeepLast is the number of most recent backups to keep.
 	// +kubebuilder:validation:Minimum=0

@@ -46,6 +46,9 @@ const (
 	// `True`: a backup was taken just before the members stopped. `False`: they stopped without one. `Unknown`: it is being taken.
 	// Present only while a cluster with a backup schedule hibernates. See docs/operations.md#hibernate.
 	ConditionBackedUpForHibernation = "BackedUpForHibernation"
+	// The same for the backup before a change of etcd's minor version. Present only until that change starts.
+	// See docs/operations.md#upgrade-etcd.
+	ConditionBackedUpForUpgrade = "BackedUpForUpgrade"
 	// `True`: the archive has all changes. `False`: it is lagging, or the store has lost it. See docs/backup.md#point-in-time-recovery.
 	ConditionArchived = "Archived"
 	// `True`: the secondary store has all backups and the archive. `False`: it is lagging. See docs/backup.md#secondary-store.

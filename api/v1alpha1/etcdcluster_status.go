@@ -379,7 +379,7 @@ type DrillStatus struct {
 	// +optional
 	Outcome DrillOutcome `json:"outcome,omitempty"`
 
-	// Backup is the EtcdBackup that it restores.
+	// Backup is the EtcdBackup that it restores. It is unset if the drill restores the continuous archive.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Backup string `json:"backup,omitempty"`
@@ -401,7 +401,7 @@ type DrillStatus struct {
 	// +optional
 	Keys *int64 `json:"keys,omitempty"`
 
-	// Revision that a successful drill restored. It is later than the backup's if the drill replayed the continuous archive.
+	// Revision that a successful drill restored.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
 

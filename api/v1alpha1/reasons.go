@@ -64,7 +64,7 @@ const (
 	ReasonSettled = "Settled"
 	// Reconciliation is paused by `spec.paused`.
 	ReasonPaused = "Paused"
-	// `spec.size` is 0, and a backup is being taken before the members stop.
+	// A backup is being taken before the cluster hibernates, or changes its minor version.
 	ReasonBackingUp = "BackingUp"
 	// `spec.size` is 0, and all members are stopped.
 	ReasonHibernated = "Hibernated"
@@ -95,9 +95,10 @@ const (
 	ReasonMajorityOnOneNode = "MajorityOnOneNode"
 	// The failure of one zone would lose the quorum. See `MajorityOnOneNode`.
 	ReasonMajorityInOneZone = "MajorityInOneZone"
-	// The backup before hibernation is stored.
+	// The backup before hibernation, or before a change of the minor version, is stored.
 	ReasonFinalBackupStored = "FinalBackupStored"
-	// The cluster has hibernated without a final backup, so its latest writes may be only on its PVCs. The message has the cause.
+	// The cluster hibernates or changes its minor version without a final backup, so its latest writes may be only on its
+	// PVCs. The message has the cause.
 	ReasonFinalBackupSkipped = "FinalBackupSkipped"
 	// Event only: a member was defragmented. The message shows the space released.
 	ReasonDefragmented = "Defragmented"
@@ -461,6 +462,10 @@ const (
 	ReasonBackupNotTried = "BackupNotTried"
 	// A scheduled backup is due but blocked, for example by a ResourceQuota. The message has the cause.
 	ReasonBackupBlocked = "BackupBlocked"
+	// Two scheduled runs in a row have produced no usable backup, and an hour has passed. The message has the cause.
+	ReasonBackupOverdue = "BackupOverdue"
+	// Backups are stored, but none could be verified for eight days. The message has the cause.
+	ReasonBackupUnverified = "BackupUnverified"
 	// `spec.backup.schedule` or `spec.backup.timeZone` is invalid. Correct it.
 	ReasonScheduleInvalid = "ScheduleInvalid"
 )
@@ -481,10 +486,12 @@ const (
 	ReasonDrillBegun = "DrillBegun"
 	// Event only: a drill is due but blocked. The message has the cause.
 	ReasonDrillWaiting = "DrillWaiting"
-	// The last drill restored its backup.
+	// The last drill restored its backup or the continuous archive.
 	ReasonDrillSucceeded = "DrillSucceeded"
 	// The last drill failed, so a real restore would probably fail too. The message has the cause.
 	ReasonDrillFailed = "DrillFailed"
+	// Two scheduled drills in a row could not start. The message has the cause.
+	ReasonDrillOverdue = "DrillOverdue"
 )
 
 // Reasons of Notified.

@@ -28,7 +28,7 @@ type BackupRepeat struct {
 	Suspend bool `json:"suspend,omitempty"`
 
 	// Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
-	// +kubebuilder:default={keepLast: 7, keepDaily: 7}
+	// Defaults to {keepLast: 7, keepDaily: 7}.
 	// +optional
-	Retention BackupRetention `json:"retention,omitzero"`
+	Retention *BackupRetention `json:"retention,omitempty"`
 }

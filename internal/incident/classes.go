@@ -35,6 +35,8 @@ const (
 	ClassCertificates Class = "certificates"
 	// The spec cannot be applied, or refers to a missing object.
 	ClassConfiguration Class = "configuration"
+	// Backups, the continuous archive, the secondary store or drills are failing.
+	ClassBackup Class = "backup"
 )
 
 // Severity says how soon a person should look.
@@ -60,6 +62,10 @@ type Trouble struct {
 	// After is how long the failure lasts before the operator does that, at most. Where Healing is set, spec.healing.memberUnhealthyAfter says it.
 	After   time.Duration
 	Healing bool
+	// Condition and Alert report a failure of the class backup. The failure becomes an incident after Delay, which is
+	// when the alert fires.
+	Condition, Alert string
+	Delay            time.Duration
 }
 
 const (
@@ -155,6 +161,10 @@ var troubles = map[string]Trouble{
 
 // TroubleOf is what is known of a reason that means trouble.
 func TroubleOf[Reason ~string](reason Reason) (trouble Trouble, is bool) {
+	if trouble, is = backupTroubles[string(reason)]; is {
+		trouble.Class = ClassBackup
+		return trouble, true
+	}
 	trouble, is = troubles[string(reason)]
 	return trouble, is
 }
@@ -164,6 +174,7 @@ func (t Trouble) Kind() Trouble { return Trouble{Class: t.Class, Severity: t.Sev
 
 // Kinds are those of all failures.
 func Kinds() (all []Trouble) {
+	all = []Trouble{{Class: ClassBackup, Severity: SeverityWarning}, {Class: ClassBackup, Severity: SeverityCritical}}
 	for _, trouble := range troubles {
 		if kind := trouble.Kind(); !slices.Contains(all, kind) {
 			all = append(all, kind)
@@ -184,14 +195,18 @@ func (t Trouble) Response(healing string) string {
 	return t.Remedy
 }
 
-// Page is a link to what the documentation of a version says of a class of failures, or of all if none is given.
-func Page(version string, class Class) string {
+// Runbook is a link to the instructions for a failure in the documentation of a version. For the zero value, it links
+// to all incidents.
+func (t Trouble) Runbook(version string) string {
 	if !strings.HasPrefix(version, "v") {
 		version = "main" // It is no release.
 	}
-	page := "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/" + version + "/docs/incidents.md"
-	if class != "" {
-		page += "#" + string(class)
+	docs := "https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/" + version + "/docs/"
+	switch {
+	case t.Alert != "":
+		return docs + "alerts.md#" + strings.ToLower(t.Alert)
+	case t.Class != "":
+		return docs + "incidents.md#" + string(t.Class)
 	}
-	return page
+	return docs + "incidents.md"
 }

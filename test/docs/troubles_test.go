@@ -11,7 +11,10 @@ import (
 // TestTroublesReference: the documentation has the class and the severity of each reason that means trouble, and what the operator does about it.
 func TestTroublesReference(t *testing.T) {
 	rows := [][]string{{"reason", "class", "severity", "the operator"}}
-	for _, group := range []string{"reasons of health", "reasons of problems"} {
+	for _, group := range []string{
+		"reasons of health", "reasons of problems", "reasons of an EtcdBackup", "reasons of BackedUp", "reasons of Archived",
+		"reasons of Decryptable", "reasons of Copied", "reasons of Drilled",
+	} {
 		for _, reason := range constantTables(t, "api/v1alpha1/reasons.go")[group] {
 			if trouble, is := incident.TroubleOf(strings.Trim(reason[0], "`")); is {
 				rows = append(rows, []string{reason[0], string(trouble.Class), string(trouble.Severity), trouble.Response("`spec.healing.memberUnhealthyAfter`")})

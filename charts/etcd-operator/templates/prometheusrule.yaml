@@ -203,18 +203,21 @@ spec:
             runbook_url: {{ $runbook }}#etcdconfigurationrefused
         - alert: EtcdArchiverDown
           expr: min by (namespace, cluster) (etcd_operator_cluster_archiver_ready) == 0
-          for: 5m
+          for: 3m
           labels:
             severity: critical
+            class: backup
           annotations:
             summary: The continuous archive of an etcd cluster has stopped
-            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has been behind for 5 minutes, so recent writes could be lost in a disaster. Check the log of the Deployment {{ $labels.cluster }}-archiver.'` }}
+            description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has been behind for 3 minutes, so recent writes could be lost in a disaster. The Archived condition has the cause.'` }}
+            reason: ArchiverNotReady
             runbook_url: {{ $runbook }}#etcdarchiverdown
         - alert: EtcdArchiverLags
           expr: etcd_archiver_lag_seconds > etcd_archiver_lag_target_seconds
           for: 5m
           labels:
             severity: warning
+            class: backup
           annotations:
             summary: The continuous archive of an etcd cluster is lagging
             description: {{ `'The archiver of {{ $labels.namespace }}/{{ $labels.cluster }} has exceeded its target lag for 5 minutes and is now {{ $value | humanizeDuration }} behind. Writes from that period could be lost in a disaster. Check its log; the usual cause is a slow store.'` }}
@@ -224,9 +227,11 @@ spec:
           for: 5m
           labels:
             severity: warning
+            class: backup
           annotations:
             summary: The secondary backup store of an etcd cluster is lagging
             description: {{ `'The secondary store of {{ $labels.namespace }}/{{ $labels.cluster }} is {{ $value | humanizeDuration }} behind the primary store. The Copied condition of the EtcdCluster has the cause.'` }}
+            reason: CopyFailing or Copying
             runbook_url: {{ $runbook }}#etcdsecondarystorelags
         - alert: EtcdMirrorDown
           expr: min by (namespace, cluster) (etcd_operator_cluster_mirror_follows) == 0
@@ -251,61 +256,75 @@ spec:
           expr: max by (namespace, cluster) (etcd_operator_scheduled_backup_failing) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           labels:
             severity: warning
+            class: backup
           annotations:
             summary: A scheduled backup of an etcd cluster has failed
             description: {{ `'The newest scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} failed, or does not match the data of the cluster. For the cause, run: kubectl describe etcdbackups.etcd.etcd.io --namespace {{ $labels.namespace }} --selector etcd.etcd.io/scheduled-for={{ $labels.cluster }}. Fix it, then take a backup or wait for the next one.'` }}
+            reason: BackupFailed
             runbook_url: {{ $runbook }}#etcdbackupfailed
         - alert: EtcdBackupDataMissing
           expr: count by (namespace, cluster) (time() - etcd_operator_backup_missing_since_timestamp_seconds < 86400 or increase(etcd_archiver_data_losses_total[1h]) > 0)
           labels:
             severity: critical
+            class: backup
           annotations:
             summary: The store has lost backups of an etcd cluster
             description: {{ `'A backup or a part of the continuous archive of {{ $labels.namespace }}/{{ $labels.cluster }} is no longer in the store. Take a new backup, then find out what deleted the data, such as a lifecycle rule.'` }}
+            reason: DataMissing or ArchiveDataMissing
             runbook_url: {{ $runbook }}#etcdbackupdatamissing
         - alert: EtcdBackupOverdue
           expr: time() > max by (namespace, cluster) (etcd_operator_scheduled_backup_overdue_timestamp_seconds) unless on (namespace, cluster) etcd_operator_cluster_size == 0
           for: 1h
           labels:
             severity: critical
+            class: backup
           annotations:
             summary: Scheduled backups of an etcd cluster are overdue
             description: {{ `'Two consecutive scheduled runs produced no usable backup of {{ $labels.namespace }}/{{ $labels.cluster }}. Writes since the last backup could be lost. Check the conditions of the newest EtcdBackup, or the operator log if there is none.'` }}
+            reason: BackupOverdue
             runbook_url: {{ $runbook }}#etcdbackupoverdue
         - alert: EtcdBackupUnverified
           expr: time() - max by (namespace, cluster) (etcd_operator_scheduled_backup_unverified_since_timestamp_seconds) > {{ int .Values.metrics.prometheusRule.unverifiedDays }} * 86400 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           for: 1h
           labels:
             severity: warning
+            class: backup
           annotations:
             summary: Backups of an etcd cluster are not being verified
             description: {{ `'No scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has passed a test restore for {{ $value | humanizeDuration }}. Check the Verified condition of the newest backups. Common causes are a missing private key, too little disk space, and an image that cannot be pulled.'` }}
+            reason: BackupUnverified
             runbook_url: {{ $runbook }}#etcdbackupunverified
         - alert: EtcdBackupKeyUnusable
           expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Decryptable", status="False"}) == 1
           for: 15m
           labels:
             severity: critical
+            class: backup
           annotations:
             summary: The backups of an etcd cluster cannot be decrypted
             description: {{ `'The Secret in spec.backup.encryption.identitySecret of {{ $labels.namespace }}/{{ $labels.cluster }} has no usable private key, so a restore would fail. The Decryptable condition has the cause.'` }}
+            reason: KeyUnusable
             runbook_url: {{ $runbook }}#etcdbackupkeyunusable
         - alert: EtcdDrillFailed
           expr: max by (namespace, cluster) (etcd_operator_drill_failing) == 1 unless on (namespace, cluster) etcd_operator_cluster_size == 0
           labels:
             severity: critical
+            class: backup
           annotations:
             summary: A restore drill of an etcd cluster has failed
             description: {{ `'The last drill of {{ $labels.namespace }}/{{ $labels.cluster }} failed, so a real restore would probably fail too. Fix the cause in the Drilled condition of the EtcdCluster. The alert resolves with the next successful drill, or when neither spec.backup.drill nor the annotation etcd.etcd.io/drill is set.'` }}
+            reason: DrillFailed
             runbook_url: {{ $runbook }}#etcddrillfailed
         - alert: EtcdDrillOverdue
           expr: time() > max by (namespace, cluster) (etcd_operator_drill_overdue_timestamp_seconds) unless on (namespace, cluster) etcd_operator_cluster_size == 0
           for: 1h
           labels:
             severity: warning
+            class: backup
           annotations:
             summary: Restore drills of an etcd cluster are overdue
             description: {{ `'Two consecutive drills of {{ $labels.namespace }}/{{ $labels.cluster }} did not succeed. status.backup of the EtcdCluster shows why the last one failed, or what the next one is waiting for.'` }}
+            reason: DrillOverdue
             runbook_url: {{ $runbook }}#etcddrilloverdue
         - alert: EtcdRestoreFailed
           expr: max by (namespace, cluster, restore) (etcd_operator_restore_failed) == 1

@@ -373,11 +373,9 @@ spec:
                   copies of this EtcdBackup. Deleting this one stops the schedule.
                 properties:
                   retention:
-                    default:
-                      keepDaily: 7
-                      keepLast: 7
-                    description: Retention selects the scheduled backups to keep.
-                      The latest verified backup is never deleted.
+                    description: |-
+                      Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
+                      Defaults to {keepLast: 7, keepDaily: 7}.
                     properties:
                       keepDaily:
                         description: KeepDaily is the number of days for which the
@@ -1208,7 +1206,8 @@ spec:
                   restored this backup.
                 properties:
                   backup:
-                    description: Backup is the EtcdBackup that it restores.
+                    description: Backup is the EtcdBackup that it restores. It is
+                      unset if the drill restores the continuous archive.
                     maxLength: 63
                     type: string
                   endedAt:
@@ -1237,9 +1236,7 @@ spec:
                     maxLength: 64
                     type: string
                   revision:
-                    description: Revision that a successful drill restored. It is
-                      later than the backup's if the drill replayed the continuous
-                      archive.
+                    description: Revision that a successful drill restored.
                     format: int64
                     type: integer
                   scheduledAt:

@@ -400,11 +400,9 @@ spec:
                     - Latest
                     type: string
                   retention:
-                    default:
-                      keepDaily: 7
-                      keepLast: 7
-                    description: Retention selects the scheduled backups to keep.
-                      The latest verified backup is never deleted.
+                    description: |-
+                      Retention selects the scheduled backups to keep. The latest verified backup is never deleted.
+                      Defaults to {keepLast: 7, keepDaily: 7}.
                     properties:
                       keepDaily:
                         description: KeepDaily is the number of days for which the

@@ -34,7 +34,7 @@ func newHistory(t *testing.T, cron string, retention v1alpha1.BackupRetention) *
 	c := h.cluster
 	c.Name, c.UID, c.CreationTimestamp = "demo", "uid", metav1.NewTime(h.now)
 	c.Spec.Backup = &v1alpha1.BackupSpec{
-		Schedule: cron, Retention: retention, Store: v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b"}},
+		Schedule: cron, Retention: &retention, Store: v1alpha1.BackupStore{S3: &v1alpha1.S3Store{Bucket: "b"}},
 		Verification: v1alpha1.BackupVerification{Mode: v1alpha1.VerifySampled, Every: 3},
 	}
 	c.Status.ClusterID, c.Status.Auth = "first", &v1alpha1.AuthStatus{Revision: 1}

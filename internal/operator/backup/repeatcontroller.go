@@ -51,7 +51,7 @@ func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 		return result, nil //nolint:nilerr // The condition has the error, and only a change of the spec can fix it.
 	}
 	result.Steps, result.RequeueAfter = r.deletions(all, decision), decision.RequeueAfter
-	if decision.Condition.Reason == v1alpha1.ReasonBackupFailed && result.RequeueAfter > correctionPoll {
+	if decision.Condition.Status == metav1.ConditionFalse && result.RequeueAfter > correctionPoll {
 		result.RequeueAfter = correctionPoll // A retry is due before the next run.
 	}
 	if next := decision.Create; next != nil {

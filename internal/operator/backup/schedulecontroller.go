@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -56,7 +57,10 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 		return result, nil //nolint:nilerr // People are told. The next change of the spec starts another round.
 	}
 	metrics.Backups(cluster, made, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})
-	result.Steps, result.RequeueAfter = r.scheduleSteps(ctx, cluster, made, decision), decision.RequeueAfter
+	result.Steps, result.RequeueAfter = r.deletions(made, decision), decision.RequeueAfter
+	if decision.Create != nil {
+		result.Steps = slices.Insert(result.Steps, 0, r.create(cluster, observed, decision))
+	}
 	if failed && result.RequeueAfter > correctionPoll {
 		result.RequeueAfter = correctionPoll
 	}
@@ -113,16 +117,19 @@ func markUsed(ctx context.Context, cached, live client.Reader, cluster *v1alpha1
 	return all.Items, nil
 }
 
-// scheduleSteps make the backup that is due, and delete those that are not kept.
-func (r *ScheduleReconciler) scheduleSteps(ctx context.Context, cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
-	if d.Create != nil {
+// create returns the step that creates the due backup, and reports a refusal in the condition.
+func (r *ScheduleReconciler) create(cluster *v1alpha1.EtcdCluster, o schedule.Observation, d schedule.Decision) reconcile.Step {
+	return func(ctx context.Context) error {
 		backup := ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)
 		if settings, err := r.storeSettings(ctx, cluster); err == nil { // Without them, only the time triggers a retry.
 			backup.Annotations[naming.AnnotationStoreSettings] = settings
 		}
-		steps = append(steps, r.Create(cluster, backup))
+		err := r.Create(cluster, backup)(ctx)
+		if cause := reconcile.Refusal(err); cause != "" {
+			return errors.Join(err, r.Report(ctx, backedUp(cluster, o.Refused(d, cause))))
+		}
+		return err
 	}
-	return append(steps, r.deletions(made, d)...)
 }
 
 func (r *ScheduleReconciler) deletions(made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {

@@ -1,14 +1,19 @@
 package backup_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
@@ -21,7 +26,7 @@ import (
 func TestBackupSchedule(t *testing.T) {
 	cluster := controllertest.Demo()
 	cluster.CreationTimestamp = metav1.NewTime(controllertest.Noon.AddDate(0, 0, -9))
-	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 	objects := []client.Object{cluster}
 	for _, day := range []string{"2029-12-29", "2029-12-30", "2029-12-31"} {
 		backup := &v1alpha1.EtcdBackup{ObjectMeta: metav1.ObjectMeta{
@@ -79,7 +84,7 @@ func TestARestoredBackupIsKept(t *testing.T) {
 		v1alpha1.ReasonWaiting: {"demo-2"}, v1alpha1.ReasonAwaitingApproval: {"demo-1", "demo-2"},
 	} {
 		cluster := controllertest.Demo()
-		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 		cluster.Status.ClusterID = now
 		cluster.Annotations = map[string]string{naming.AnnotationOrigin: `{"clusterIDs":["restored"],"backup":"demo-1","path":"default/demo/1/demo-1"}`}
 		objects := []client.Object{cluster}
@@ -124,7 +129,7 @@ func TestRetention_KeepsABackupUntilItsDrillHasEnded(t *testing.T) {
 		running, kept bool
 	}{"requested": {kept: true}, "its cluster exists": {status: ended, running: true, kept: true}, "ended": {status: ended}} {
 		cluster := controllertest.Demo()
-		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 		cluster.Annotations, cluster.Status.Backup = map[string]string{v1alpha1.AnnotationDrill: request}, c.status
 		objects := []client.Object{cluster}
 		if c.running {
@@ -146,5 +151,35 @@ func TestRetention_KeepsABackupUntilItsDrillHasEnded(t *testing.T) {
 		if _, err := s.Reconcile(); err != nil || slices.Contains(s.Writes, "delete demo-1") == c.kept {
 			t.Errorf("%s: got the writes %v and %v", name, s.Writes, err)
 		}
+	}
+}
+
+func TestSchedule_ReportsARefusedBackupUntilItExists(t *testing.T) {
+	cluster := controllertest.Demo()
+	cluster.CreationTimestamp = metav1.NewTime(controllertest.Noon.AddDate(0, 0, -1))
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@daily"}
+	s := controllertest.NewSituation(t, cluster)
+	s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
+	unlimited := s.Frame.Writer.Client
+	s.Frame.Writer.Client = interceptor.NewClient(unlimited.(client.WithWatch), interceptor.Funcs{
+		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
+			return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("exceeded quota"))
+		},
+	})
+	for _, writes := range []bool{true, false} {
+		_, err := s.Reconcile()
+		said := s.Condition("BackedUp")
+		if err == nil || !strings.HasPrefix(said, "False BackupBlocked") || slices.Contains(s.Writes, "report demo") != writes {
+			t.Errorf("it says %q after %v: %v", said, s.Writes, err)
+		}
+	}
+	s.Frame.Writer.Client = unlimited
+	for range 2 {
+		if _, err := s.Reconcile(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if said := s.Condition("BackedUp"); !strings.HasPrefix(said, "Unknown BackupPending") {
+		t.Errorf("it says %q", said)
 	}
 }

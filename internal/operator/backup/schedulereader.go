@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
@@ -20,21 +22,27 @@ func ObserveSchedule(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup, 
 		Spec: schedule.Spec{
 			Schedule: spec.Schedule, TimeZone: spec.TimeZone, Suspended: spec.Suspend,
 			VerifyEvery: map[v1alpha1.VerificationMode]int{v1alpha1.VerifyAlways: 1, v1alpha1.VerifySampled: int(spec.Verification.Every)}[spec.Verification.Mode],
-			Retention: schedule.Retention{
-				Last: int(spec.Retention.KeepLast), Daily: int(spec.Retention.KeepDaily), Weekly: int(spec.Retention.KeepWeekly),
-				Monthly: int(spec.Retention.KeepMonthly),
-			},
+			Retention:   retentionOf(spec.Retention),
 		},
 	}
 	reported := meta.FindStatusCondition(cluster.Status.Conditions, v1alpha1.ConditionBackedUp)
 	o.New, o.Available = reported == nil || reported.Reason == v1alpha1.ReasonScheduleInvalid, canBackUp(cluster)
-	if within := spec.Retention.KeepWithin; within != nil {
-		o.Spec.Retention.Within = within.Duration
-	}
+	o.Recorded = reporting.ClusterCondition(cluster, v1alpha1.ConditionBackedUp)
 	for i := range made {
 		o.Backups = append(o.Backups, ObserveScheduled(&made[i]))
 	}
 	return o
+}
+
+// retentionOf applies the default. A default in the CRD would be stored, and a later manifest would be merged into it.
+func retentionOf(spec *v1alpha1.BackupRetention) schedule.Retention {
+	if spec == nil {
+		return schedule.Retention{Last: 7, Daily: 7}
+	}
+	return schedule.Retention{
+		Last: int(spec.KeepLast), Within: ptr.Deref(spec.KeepWithin, metav1.Duration{}).Duration,
+		Daily: int(spec.KeepDaily), Weekly: int(spec.KeepWeekly), Monthly: int(spec.KeepMonthly),
+	}
 }
 
 // downtime reads a planned downtime from the conditions. The spec does not show it: members may keep running at size 0.
@@ -44,9 +52,7 @@ func downtime(cluster *v1alpha1.EtcdCluster) schedule.Downtime {
 		Hibernated: available == v1alpha1.ReasonHibernated || reporting.ClusterCondition(cluster, v1alpha1.ConditionProgressing).Reason == v1alpha1.ReasonHibernated,
 		Returning:  available == v1alpha1.ReasonWakingUp || available == v1alpha1.ReasonRestoring,
 	}
-	if request := reporting.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation); request.Status == reporting.Unknown {
-		d.FinalBackupAt = request.LastTransitionTime.UTC()
-	}
+	d.FinalBackupAt = catalog.FinalBackupRequest(cluster)
 	return d
 }
 

@@ -91,7 +91,7 @@ func (r *Reconciler) updateIdle(mem *history, cluster *v1alpha1.EtcdCluster, obs
 	idle := &idleState{
 		Rest: requeue.Rest{
 			Since: observed.Now, LookedAt: observed.Now, AtMost: decided.RestsAmong(clusters, jitter), Statuses: statuses,
-			Until: decided.WindowOpensAt, FleetSize: observed.FleetSize,
+			Until: decided.WakeAt, FleetSize: observed.FleetSize,
 		},
 		valid: true, version: cluster.ResourceVersion, generation: cluster.Generation, events: events,
 		interval: decided.AsksAmong(clusters, quiet),

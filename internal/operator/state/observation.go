@@ -111,6 +111,8 @@ type Cluster struct {
 	// Recorded is the status as it was last written. Of a cluster that was given other data since it has only what does not depend on
 	// that.
 	Recorded Report
+	// BackupFailures are the conditions of other controllers that report a failure of backups.
+	BackupFailures []reporting.Condition
 	// CompactsByDefault reports whether the cluster is compacted if neither its spec nor its status has a mode.
 	CompactsByDefault bool
 	// Restored is etcd's ID of the cluster whose data a restore has last given it, or given back to it; empty if none has, and [Unsettled]

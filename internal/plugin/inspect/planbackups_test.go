@@ -16,7 +16,7 @@ import (
 
 func TestPlan_CountsTheBackupsThatAChangeDeletes(t *testing.T) {
 	cluster := plugintest.ClusterOf("demo", 3)
-	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@hourly", Retention: v1alpha1.BackupRetention{KeepLast: 9}}
+	cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@hourly", Retention: &v1alpha1.BackupRetention{KeepLast: 9}}
 	objects := []client.Object{cluster}
 	for i := range 10 {
 		at := time.Now().Add(-time.Duration(i+1) * time.Hour)

@@ -57,7 +57,7 @@ func (p statusPrinter) Write(text []byte) (int, error) {
 
 func (p statusPrinter) phase(s *summary) string {
 	color := yellow
-	if _, troubled := s.trouble(); troubled && cli.Condition(s.Conditions, v1alpha1.ConditionAvailable).Status != metav1.ConditionTrue {
+	if troubled := len(s.runbooks(p.version)) > 0; troubled && cli.Condition(s.Conditions, v1alpha1.ConditionAvailable).Status != metav1.ConditionTrue {
 		color = red
 	} else if !troubled && s.Phase == v1alpha1.PhaseRunning {
 		color = green
@@ -117,8 +117,8 @@ func (p statusPrinter) cluster(s *summary) error {
 			"other restores\nTo keep its data, run: %s\n%s", name, commands.ConfirmRestore(name), undo))
 	}
 	row("Problems", s.problems())
-	if trouble, is := s.trouble(); is {
-		row("Runbook", incident.Page(p.version, trouble.Class))
+	for _, runbook := range s.runbooks(p.version) {
+		row("Runbook", runbook)
 	}
 	row("Memory", describeOOMKills(s.OOMKills))
 	row("Healthy members", s.Ready)
@@ -226,11 +226,26 @@ func (s *summary) restorable() string {
 	return strings.Join(parts, "; ")
 }
 
-// trouble is the worst that the conditions tell of; the first of those that are equally bad. Members that do not answer may only do so since their certificates
+// runbooks returns the runbook of the worst failure of the members, and those of all failures of backups.
+func (s *summary) runbooks(version string) (all []string) {
+	if worst, found := s.trouble(); found {
+		all = append(all, worst.Runbook(version))
+	}
+	for _, c := range s.shownConditions() {
+		trouble, _ := incident.TroubleOf(c.Reason)
+		if trouble.Class == incident.ClassBackup && !slices.Contains(all, trouble.Runbook(version)) {
+			all = append(all, trouble.Runbook(version))
+		}
+	}
+	return all
+}
+
+// trouble is the worst that the conditions tell of, apart from backups; the first of those that are equally bad. Members that do not answer may only do so since their certificates
 // are lost.
 func (s *summary) trouble() (worst incident.Trouble, found bool) {
 	for _, c := range s.shownConditions() {
-		if trouble, is := incident.TroubleOf(c.Reason); is && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
+		trouble, is := incident.TroubleOf(c.Reason)
+		if is && trouble.Class != incident.ClassBackup && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
 			worst, found = trouble, true
 		}
 	}

@@ -30,6 +30,9 @@ func (p *play) noteSideEffects(decided decision.Decision) {
 	if _, backsUp := decided.Report.Condition(v1alpha1.ConditionBackedUpForHibernation); backsUp && len(decided.Actions) > 0 {
 		p.note("the members stop only after a final backup, whose duration is not included")
 	}
+	if c, _ := decided.Report.Condition(v1alpha1.ConditionBackedUpForUpgrade); c.Reason == v1alpha1.ReasonFinalBackupStored {
+		p.note("the operator takes a backup before each change of the minor version, whose duration is not included")
+	}
 }
 
 // DeletedBackups counts the scheduled backups that the retention deletes only because of a change.

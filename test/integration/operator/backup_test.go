@@ -190,7 +190,7 @@ func TestScheduledBackups(t *testing.T) {
 	store := s.store()
 	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{
-			Store: store, Schedule: "@daily", Retention: v1alpha1.BackupRetention{KeepLast: 1},
+			Store: store, Schedule: "@daily", Retention: &v1alpha1.BackupRetention{KeepLast: 1},
 			Verification: v1alpha1.BackupVerification{Mode: v1alpha1.VerifyNever},
 		}
 	})

@@ -74,6 +74,7 @@ func TestDrills(t *testing.T) {
 	store := s.store()
 	s.create(s.demo(1, continuous(store), func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.PodTemplate.Metadata.Labels = map[string]v1alpha1.LabelValue{"app": "store"}
+		spec.Backup.Agent = &v1alpha1.AgentSpec{Labels: map[string]v1alpha1.LabelValue{"team": "shop", naming.LabelApp: "x"}}
 	}))
 	s.settled()
 	s.keepsUp()
@@ -93,7 +94,8 @@ func TestDrills(t *testing.T) {
 	})
 	drill := &v1alpha1.EtcdCluster{}
 	s.eventually("the drill has begun", patience, func() error { return env.Client.Get(t.Context(), s.key("demo-drill"), drill) })
-	if b := drill.Spec.Bootstrap; b == nil || b.BackupRef.Name != "newest" || !b.Latest || *drill.Spec.Size != 1 || len(drill.Spec.PodTemplate.Metadata.Labels) > 0 {
+	if b := drill.Spec.Bootstrap; b == nil || b.BackupRef.Name != "newest" || !b.Latest || *drill.Spec.Size != 1 ||
+		fmt.Sprint(drill.Spec.PodTemplate.Metadata.Labels) != "map[team:shop]" {
 		t.Errorf("its spec is %+v", drill.Spec)
 	}
 	s.eventually("its Service leads to nobody", patience, func() error {
@@ -106,11 +108,14 @@ func TestDrills(t *testing.T) {
 		}
 		return nil
 	})
-	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "EtcdBackup newest", "21 keys", fmt.Sprintf("at revision %d", last))
-	if done.DrillSucceededAt == nil || done.DrillTook == nil || done.DrillTook.Duration <= 0 || done.Drill.Backup != "newest" || done.DrillRevision != last {
+	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "Restored the continuous archive", "21 keys", fmt.Sprintf("at revision %d", last))
+	if done.DrillSucceededAt == nil || done.DrillTook == nil || done.DrillTook.Duration <= 0 || done.Drill.Backup != "" || done.DrillRevision != last {
 		t.Errorf("it says %+v", done)
 	}
 	s.noDrill()
+	if result := s.becomes("newest", "Completed", "Complete", metav1.ConditionTrue).Status.LastDrill; result != nil {
+		t.Errorf("the drill has not read the backup, but vouches for it: %+v", result)
+	}
 	s.tells("DrillBegun")
 	s.tells("DrillSucceeded")
 	s.eventually("it is measured", patience, func() error {

@@ -3,7 +3,11 @@
 package operator
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -40,7 +44,7 @@ func TestHibernation_TakesAFinalBackupAndSkipsRuns(t *testing.T) {
 	}
 
 	days.Store(3)
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention.KeepLast = 9 })
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 9} })
 	s.eventually("the schedule has seen the missed runs", patience, func() error {
 		if c := s.cluster(); meta.FindStatusCondition(c.Status.Conditions, "BackedUp").ObservedGeneration != c.Generation {
 			return unmet(summary(c))
@@ -90,4 +94,47 @@ func (s *scene) backupNames() (names []string) {
 		names = append(names, list.Items[i].Name)
 	}
 	return names
+}
+
+func TestUpgrade_TakesABackupBeforeEachMinorVersion(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.operate()
+	store := s.store()
+	s.running(1, func(spec *v1alpha1.EtcdClusterSpec) {
+		spec.Version = "3.5.37"
+		spec.Backup = &v1alpha1.BackupSpec{Store: store, Schedule: "@yearly"}
+		spec.Backup.Verification.Mode = v1alpha1.VerifyNever
+	})
+	s.says("BackedUp", "BackupStored")
+	s.put("the last", "write")
+
+	manifest := filepath.Join(t.TempDir(), "upgrade.json")
+	wanted := s.cluster()
+	wanted.APIVersion, wanted.Kind = v1alpha1.GroupVersion.String(), "EtcdCluster"
+	wanted.ManagedFields, wanted.ResourceVersion, wanted.Spec.Version = nil, "", "3.7.5"
+	content, err := json.Marshal(wanted)
+	if err := errors.Join(err, os.WriteFile(manifest, content, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if plan := s.kubectlEtcd("plan", "-f", manifest); !strings.Contains(plan, "takes a backup before each change") {
+		t.Errorf("the plan does not show the backup:\n%s", plan)
+	}
+
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Version = "3.7.5" })
+	s.eventually("the upgrade has finished", longPatience, func() error {
+		if c := s.cluster(); c.Status.Version != "3.7.5" {
+			return unmet(summary(c))
+		}
+		return isSettled(s.cluster())
+	})
+	var versions []string
+	for _, name := range s.backupNames() {
+		if b := s.becomes(name, "Completed", "Complete", metav1.ConditionTrue); strings.HasPrefix(name, "demo-h") {
+			versions = append(versions, fmt.Sprint(b.Status.Version, " with ", b.Status.Keys))
+		}
+	}
+	if want := []string{"3.5.37 with 1", "3.6.18 with 1"}; !slices.Equal(versions, want) {
+		t.Errorf("the backups before the upgrade are of %q, want %q", versions, want)
+	}
 }

@@ -138,7 +138,7 @@ func TestRepeatedBackupsOfAnExternalEtcd(t *testing.T) {
 	template := s.backup("nightly", func(spec *v1alpha1.EtcdBackupSpec) {
 		spec.ClusterRef.Name, spec.Store, spec.Verification = "external", &store, v1alpha1.VerifyNever
 		spec.Source = &v1alpha1.ExternalEtcd{Endpoints: []v1alpha1.EtcdEndpoint{endpoint}}
-		spec.Repeat = &v1alpha1.BackupRepeat{Schedule: "@daily", Retention: v1alpha1.BackupRetention{KeepLast: 1}}
+		spec.Repeat = &v1alpha1.BackupRepeat{Schedule: "@daily", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 	})
 	s.becomes("nightly", "Completed", "BackedUp", metav1.ConditionTrue, "nightly is in the store")
 	for day := 1; day <= 2; day++ {

@@ -426,7 +426,7 @@ func (s *scene) backUp(k secrets) {
 	})
 	s.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup = &v1alpha1.BackupSpec{
-			Store: store, Schedule: "* * * * *", Retention: v1alpha1.BackupRetention{KeepLast: 1},
+			Store: store, Schedule: "* * * * *", Retention: &v1alpha1.BackupRetention{KeepLast: 1},
 			Verification: v1alpha1.BackupVerification{Mode: v1alpha1.VerifyNever},
 		}
 	})

@@ -34,7 +34,7 @@ func (s *scene) prepareHibernated(release string) {
 func (s *scene) checkHibernated(release string) {
 	backups, templates := s.backupNames(), s.templates()
 	s.upgradeOperator()
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention.KeepLast = 9 })
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 9} })
 	s.eventually("both controllers have seen the cluster", patience, func() error {
 		c := s.cluster()
 		if c.Status.ObservedGeneration != c.Generation || meta.FindStatusCondition(c.Status.Conditions, "BackedUp").ObservedGeneration != c.Generation {

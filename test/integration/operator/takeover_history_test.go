@@ -45,7 +45,7 @@ func (s *scene) scheduleHas(count int) (scheduled, unscheduled []v1alpha1.EtcdBa
 func (s *scene) prepareRestoredHistory(string) {
 	s.store()
 	s.create(s.demo(1, continuesLatest, func(spec *v1alpha1.EtcdClusterSpec) {
-		spec.Backup.Schedule, spec.Backup.Retention = "0 0 29 2 *", v1alpha1.BackupRetention{KeepLast: 2}
+		spec.Backup.Schedule, spec.Backup.Retention = "0 0 29 2 *", &v1alpha1.BackupRetention{KeepLast: 2}
 	}))
 	s.scheduleHas(0)
 	s.backUpValue("restored")

@@ -53,7 +53,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed := Observed{Source: built, Observation: drillplan.Observation{
 		Now: now, WatchedSince: r.WatchedSince(cluster.Namespace, now, time.Now()),
 		Cluster: cluster.Name, Name: naming.DrillName(cluster.Name), Since: cluster.CreationTimestamp.Time,
-		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built),
+		Size: catalog.DatabaseSize(built), Blocked: drillsBlockedBy(built), Hibernated: built.Lifecycle().IsStopped(),
 		Request: catalog.DrillRequest(cluster), Chosen: catalog.ChosenBackup(cluster),
 		Recorded: ptr.Deref(cluster.Status.Backup, v1alpha1.BackupStatus{}), Condition: reporting.ClusterCondition(cluster, v1alpha1.ConditionDrilled),
 	}}
@@ -128,7 +128,10 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 	observed.Drill = &drillplan.Drill{
 		Chosen:  live.Annotations[catalog.AnnotationScheduledAt] == "" && live.Annotations[v1alpha1.AnnotationDrill] != "",
 		Request: catalog.DrillRequest(live), Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
-		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable), Backup: lifecycle.Of(live).BootstrapBackup(),
+		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable),
+	}
+	if bootstrap := live.Spec.Bootstrap; bootstrap != nil && !bootstrap.Latest { // Otherwise the backup only locates the archive.
+		observed.Drill.Backup = lifecycle.Of(live).BootstrapBackup()
 	}
 	if available := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {
 		observed.Drill.Message = reporting.Brief(available.Message)

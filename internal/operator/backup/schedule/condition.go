@@ -2,32 +2,92 @@ package schedule
 
 import (
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
+)
+
+// The delays of the alerts EtcdBackupOverdue and, by default, EtcdBackupUnverified.
+const (
+	overdueDelay    = time.Hour
+	unverifiedDelay = 8*24*time.Hour + time.Hour
 )
 
 // condition says what has become of the last backup that is told apart from one which is just being made.
 func (o Observation) condition() reporting.Condition {
-	for _, b := range newestFirst(o.Backups) {
-		if b.Deleting || b.Cluster != "" && b.Cluster != o.UID || b.Failed && b.Scheduled.Before(o.Since) || b.AwaitsCluster && o.Downtime.Hibernated {
-			continue
-		}
-		said := fmt.Sprintf("EtcdBackup %s: %s", b.Name, b.Trouble.Message)
+	backups := slices.DeleteFunc(newestFirst(o.Backups), func(b Backup) bool {
+		earlier := b.Cluster != "" && b.Cluster != o.UID || b.Failed && b.Scheduled.Before(o.Since)
+		return b.Deleting || earlier || b.AwaitsCluster && o.Downtime.Hibernated
+	})
+	for i, b := range backups {
 		switch {
-		case b.Failed, b.VerificationFailed:
-			return say(reporting.False, v1alpha1.ReasonBackupFailed, said)
+		case b.Missing:
+			return say(reporting.False, v1alpha1.ReasonDataMissing, b.describeTrouble())
+		case b.isFailure():
+			return say(reporting.False, v1alpha1.ReasonBackupFailed, b.describeTrouble())
 		case b.Complete && (b.Outdated == OtherStore || b.Outdated == Replaced):
 			return say(reporting.Unknown, v1alpha1.ReasonBackupPending, fmt.Sprintf("The store has no scheduled backup of the current data yet: EtcdBackup %s %s", b.Name, b.Outdated))
-		case b.Complete && !b.Trouble.IsZero():
-			return say(reporting.True, v1alpha1.ReasonBackupNotTried, said)
 		case b.Complete:
-			return say(reporting.True, v1alpha1.ReasonBackupStored, fmt.Sprintf("EtcdBackup %s is in the store", b.Name))
-		case !b.Trouble.IsZero():
-			return say(reporting.False, v1alpha1.ReasonBackupBlocked, said)
+			return o.storedCondition(backups[i:])
+		case !b.Trouble.IsZero() && !lastHasFailed(backups[i:]): // A blocked retry does not end a failure.
+			return say(reporting.False, v1alpha1.ReasonBackupBlocked, b.describeTrouble())
 		}
 	}
 	return say(reporting.Unknown, v1alpha1.ReasonBackupPending, "No scheduled backup has finished yet")
+}
+
+func (b Backup) describeTrouble() string {
+	return fmt.Sprintf("EtcdBackup %s: %s", b.Name, b.Trouble.Message)
+}
+
+// lastHasFailed reports whether the first finished backup is a failure.
+func lastHasFailed(newestFirst []Backup) bool {
+	i := slices.IndexFunc(newestFirst, func(b Backup) bool { return b.Complete || b.Failed })
+	return i >= 0 && newestFirst[i].isFailure()
+}
+
+// storedCondition reports that the first backup is complete, and whether backups can be verified.
+func (o Observation) storedCondition(newestFirst []Backup) reporting.Condition {
+	latest, unverified, since := newestFirst[0], newestFirst, o.Since
+	if i := slices.IndexFunc(newestFirst, func(b Backup) bool { return b.Verified }); i >= 0 {
+		unverified, since = newestFirst[:i], newestFirst[i].Made
+	}
+	i := slices.IndexFunc(unverified, func(b Backup) bool { return b.Complete && !b.Trouble.IsZero() })
+	switch {
+	case i >= 0 && o.Spec.VerifyEvery > 0 && o.Now.Sub(since) > unverifiedDelay:
+		return say(reporting.True, v1alpha1.ReasonBackupUnverified,
+			"No backup has been verified for eight days; "+unverified[i].describeTrouble())
+	case !latest.Trouble.IsZero():
+		return say(reporting.True, v1alpha1.ReasonBackupNotTried, latest.describeTrouble())
+	}
+	return say(reporting.True, v1alpha1.ReasonBackupStored, fmt.Sprintf("EtcdBackup %s is in the store", latest.Name))
+}
+
+// withOverdue reports a failure that has lasted for two runs. It keeps a refusal until the due backup exists.
+func (o Observation) withOverdue(d Decision) Decision {
+	failing := o.Recorded.Status == reporting.False
+	blocked := o.Recorded.Reason == v1alpha1.ReasonBackupBlocked || o.Recorded.Reason == v1alpha1.ReasonBackupOverdue
+	since := timeutil.Later(d.Overdue, o.Recorded.LastTransitionTime.Time)
+	switch {
+	case d.Condition.Status != reporting.False && d.Create != nil && blocked:
+		d.Condition = say(reporting.False, o.Recorded.Reason, o.Recorded.Message)
+	case d.Condition.Status == reporting.False && failing && !d.Overdue.IsZero() && o.Now.Sub(since) > overdueDelay:
+		d.Condition = say(reporting.False, v1alpha1.ReasonBackupOverdue,
+			"Two runs in a row have produced no usable backup; "+d.Condition.Message)
+	}
+	return d
+}
+
+// Refused returns the condition after the API server has refused the EtcdBackup of a decision.
+func (o Observation) Refused(d Decision, cause string) reporting.Condition {
+	if d.Condition.Type == "" || o.condition().Status == reporting.False {
+		return d.Condition // The first backup is still requested by its absence, or an earlier failure says more.
+	}
+	d.Condition = say(reporting.False, v1alpha1.ReasonBackupBlocked, "Cannot create the EtcdBackup that is due: "+cause)
+	return o.withOverdue(d).Condition
 }
 
 func say(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {

@@ -8,7 +8,7 @@ import (
 
 // Downtime is how far a cluster is in a planned downtime. The zero value means that there is none.
 type Downtime struct {
-	// FinalBackupAt is when the cluster requested its backup before hibernation. It is zero unless the cluster is waiting for it.
+	// FinalBackupAt is when the cluster requested a final backup. It is zero unless the cluster is waiting for it.
 	FinalBackupAt time.Time
 	// Hibernated reports whether the members are stopped because spec.size is 0.
 	Hibernated bool
@@ -16,7 +16,7 @@ type Downtime struct {
 	Returning bool
 }
 
-// FinalName is the name of the backup that a cluster requested before hibernation. It is as long as a [Name], and never equal to one.
+// FinalName is the name of a final backup that a cluster has requested. It is as long as a [Name], and never equal to one.
 func FinalName(cluster string, requested time.Time) string {
 	return fmt.Sprintf("%s-h%d", cluster, requested.Unix())
 }

@@ -72,6 +72,8 @@ type Observation struct {
 	// New reports that the schedule has no condition yet, and Available that its cluster can be backed up.
 	New, Available bool
 	Downtime       Downtime
+	// Recorded is the condition that was last written.
+	Recorded reporting.Condition
 }
 
 // Decision is what to do.
@@ -148,7 +150,7 @@ func Decide(o Observation) (Decision, error) {
 			d.Create, d.RequeueAfter = &NewBackup{Name: Name(o.Cluster, o.Now), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
 		}
 	}
-	return o.adjustForDowntime(d), nil
+	return o.withOverdue(o.adjustForDowntime(d)), nil
 }
 
 // needsFirst reports whether a new schedule takes a backup at once, instead of waiting for its first run.

@@ -83,12 +83,12 @@ func TestPendingChange_LeavesTheClusterIdleUntilTheWindowOpens(t *testing.T) {
 		t.Error("the pending change has suspended the data check")
 	}
 	d := decision.Decide(o)
-	if d.RestsFor == 0 || !d.WindowOpensAt.Equal(w.Rollout.OpensAt) {
-		t.Fatalf("the cluster is idle for %s, until %s", d.RestsFor, d.WindowOpensAt)
+	if d.RestsFor == 0 || !d.WakeAt.Equal(w.Rollout.OpensAt) {
+		t.Fatalf("the cluster is idle for %s, until %s", d.RestsFor, d.WakeAt)
 	}
-	rest := requeue.Rest{LookedAt: d.WindowOpensAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WindowOpensAt, Statuses: o.Etcd.Statuses}
+	rest := requeue.Rest{LookedAt: d.WakeAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WakeAt, Statuses: o.Etcd.Statuses}
 	rest.Since = rest.LookedAt
-	if !rest.Lasts(rest.LookedAt, o.Etcd.Statuses) || rest.Lasts(d.WindowOpensAt, o.Etcd.Statuses) {
+	if !rest.Lasts(rest.LookedAt, o.Etcd.Statuses) || rest.Lasts(d.WakeAt, o.Etcd.Statuses) {
 		t.Error("the cluster must be idle before the window, and not when it opens")
 	}
 }

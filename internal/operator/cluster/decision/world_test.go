@@ -214,6 +214,14 @@ func (w *world) tell(line string) {
 	case "final-backup":
 		how, problem, _ := strings.Cut(rest, " ")
 		w.FinalBackup = state.FinalBackup{Wanted: how != "unwanted", Name: "demo-h1", Stored: how == "stored", Failed: how == "failed", Problem: problem}
+	case "backup-failure": // The type, the reason and the message of a condition that became False just now.
+		w.Cluster.BackupFailures = nil
+		if fields := strings.SplitN(rest, " ", 3); len(fields) == 3 {
+			w.Cluster.BackupFailures = []reporting.Condition{{
+				Type: fields[0], Status: reporting.False, Reason: fields[1], Message: fields[2],
+				LastTransitionTime: *reporting.TimeTo(w.Now),
+			}}
+		}
 	case "peers-error":
 		w.Etcd.PeersError = rest
 	case "largest":

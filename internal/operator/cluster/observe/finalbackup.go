@@ -14,14 +14,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
-// finalBackup reads the EtcdBackup that hibernation waits for.
+// finalBackup reads the EtcdBackup that hibernation or a change of the minor version waits for.
 func (r *Reader) finalBackup(ctx context.Context, cluster *v1alpha1.EtcdCluster) state.FinalBackup {
-	spec, request := cluster.Spec.Backup, reporting.ClusterCondition(cluster, v1alpha1.ConditionBackedUpForHibernation)
+	spec, requested := cluster.Spec.Backup, catalog.FinalBackupRequest(cluster)
 	final := state.FinalBackup{Wanted: spec != nil && spec.Schedule != "" && !spec.Suspend}
-	if request.Status != reporting.Unknown {
+	if requested.IsZero() {
 		return final
 	}
-	final.Name = schedule.FinalName(cluster.Name, request.LastTransitionTime.Time)
+	final.Name = schedule.FinalName(cluster.Name, requested)
 	backup := &v1alpha1.EtcdBackup{}
 	if exists, _ := kube.Read(ctx, r.Cache, client.ObjectKey{Namespace: cluster.Namespace, Name: final.Name}, backup); !exists {
 		final.Problem = fmt.Sprintf("EtcdBackup %s has not been created", final.Name)

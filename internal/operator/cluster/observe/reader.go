@@ -230,6 +230,7 @@ func (r *Reader) readBackups(ctx context.Context, cluster *v1alpha1.EtcdCluster,
 		}
 	}
 	observed.FinalBackup = r.finalBackup(ctx, cluster)
+	observed.Cluster.BackupFailures = state.BackupFailuresOf(cluster)
 	if !observed.Etcd.List.Known {
 		restores := &restore.Reader{Reader: r.Reader}
 		observed.Stored, observed.Restores = catalog.Stored(ctx, r.Reader, cluster), restores.RestoresInto(ctx, cluster)

@@ -12,7 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
 
-// How long hibernation waits for its backup.
+// How long a cluster waits for a final backup.
 const (
 	// finalBackupQuorumWait outlasts a leader election.
 	finalBackupQuorumWait = 30 * time.Second
@@ -33,8 +33,7 @@ func awaitFinalBackup(v *state.View) (Plan, bool) {
 	return p, true
 }
 
-// FinalBackupCondition returns the condition BackedUpForHibernation, which is zero if there is no such backup. The status Unknown requests the backup
-// from the schedule controller, and the time of that transition starts the wait.
+// FinalBackupCondition returns the condition BackedUpForHibernation, which is zero if there is no such backup.
 func FinalBackupCondition(v *state.View) reporting.Condition {
 	before, requested := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForHibernation)
 	doing, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
@@ -47,24 +46,42 @@ func FinalBackupCondition(v *state.View) reporting.Condition {
 	case !v.FinalBackup.Wanted || v.ClusterID == "" || !running || doing.Reason == v1alpha1.ReasonHibernated:
 		return reporting.Condition{}
 	}
+	return finalBackupPurpose{
+		condition: v1alpha1.ConditionBackedUpForHibernation, operation: "hibernation",
+		skipped: "Hibernated without a final backup, so keep the PVCs",
+	}.follow(v)
+}
+
+// finalBackupPurpose describes the operation that waits for a final backup.
+type finalBackupPurpose struct {
+	condition, operation, skipped string
+	// urgency is why the operation cannot wait at all, or "".
+	urgency string
+}
+
+// follow returns the condition of a backup that has no result yet. The status Unknown requests the backup from the
+// schedule controller, and the time of that transition starts the wait.
+func (p finalBackupPurpose) follow(v *state.View) reporting.Condition {
 	var waited time.Duration
-	if requested {
+	if before, requested := v.Cluster.Recorded.Condition(p.condition); requested {
 		waited = v.Now.Sub(timeutil.Later(before.LastTransitionTime.Time, v.WatchedSince)).Abs()
 	}
-	c := reporting.Condition{Type: v1alpha1.ConditionBackedUpForHibernation}
-	if v.FinalBackup.Stored {
-		c.Status, c.Reason, c.Message = reporting.True, v1alpha1.ReasonFinalBackupStored, "Took EtcdBackup "+v.FinalBackup.Name+" before hibernation"
-	} else if cause := finalBackupObstacle(v, waited); cause != "" {
+	c := reporting.Condition{Type: p.condition}
+	switch cause := cmp.Or(p.urgency, finalBackupObstacle(v, waited)); {
+	case v.FinalBackup.Stored:
+		c.Status, c.Reason = reporting.True, v1alpha1.ReasonFinalBackupStored
+		c.Message = fmt.Sprintf("Took EtcdBackup %s before %s", v.FinalBackup.Name, p.operation)
+	case cause != "":
 		c.Status, c.Reason = reporting.False, v1alpha1.ReasonFinalBackupSkipped
-		c.Message = reporting.Brief("Hibernated without a final backup, so keep the PVCs. Cause: " + cause)
-	} else {
+		c.Message = reporting.Brief(p.skipped + ". Cause: " + cause)
+	default:
 		c.Status, c.Reason = reporting.Unknown, v1alpha1.ReasonBackingUp
 		c.Message = cmp.Or(reporting.Brief(v.FinalBackup.Problem), "Waiting for the backup to be stored")
 	}
 	return c
 }
 
-// finalBackupObstacle returns why hibernation stops waiting for its backup, or "" if it continues to wait.
+// finalBackupObstacle returns why a cluster stops waiting for its backup, or "" if it continues to wait.
 func finalBackupObstacle(v *state.View, waited time.Duration) string {
 	var size int64
 	for _, s := range v.Etcd.Statuses {

@@ -36,6 +36,8 @@ type Plan struct {
 	Rollout v1alpha1.RolloutPhase
 	// Unchecked is a pod for which the plan assumes that it passes the preflight check. The caller runs the check and plans again.
 	Unchecked state.Successor
+	// RequestsBackup reports that a change of the minor version is ready to start, apart from its backup.
+	RequestsBackup bool
 	// gated reports that a gate has stopped the other rules.
 	gated bool
 	// draining is the member that is kept out of the client Services for its removal or its defragmentation.
@@ -162,6 +164,7 @@ func applyMemberRules(v *state.View, p *Plan) bool {
 		restartSlow,      // Restart a member with a slow disk once, so that its open connections move to other members.
 		defragmentOnline, // Shrink the file of a member that has restarted to defragment, and received the leader's file.
 		awaitImage,       // Give no other member an image that is of another minor than it is said to be.
+		backUpForUpgrade, // Take a backup before the first step to another minor version.
 		prepareDowngrade, // Tell etcd of a downgrade before any member goes back.
 		leaveServices,    // Switch peer URLs to the DNS names of the pods before an external CA issues the peer certificate.
 		rollOut,          // Bring the members to the spec, one after the other, the leader last.

@@ -54,6 +54,7 @@ const (
 	Paused                  Activity = "Paused"
 	Hibernated              Activity = "Hibernated"
 	BackingUpForHibernation Activity = "BackingUpForHibernation"
+	BackingUpForUpgrade     Activity = "BackingUpForUpgrade"
 	StoppedForRestore       Activity = "StoppedForRestore"
 	AwaitingBootstrapData   Activity = "AwaitingBootstrapData"
 	Adopting                Activity = "Adopting"

@@ -51,6 +51,9 @@ func conditionEvents(old, now state.Report) []reporting.Event {
 func onlyRepeats(now state.Report) bool {
 	repeats := false
 	for _, i := range now.Incidents {
+		if state.ConditionOf(i.Reason) != "" {
+			continue
+		}
 		if state.Lasts(i) || reporting.TimeOf(i.EndedAt).Equal(reporting.TimeOf(now.MeasuredAt)) {
 			if !state.Repeats(i) {
 				return false
@@ -71,6 +74,7 @@ func incidentEvents(old, now state.Report, told []reporting.Event) []reporting.E
 			event.Member = c.Members[0]
 		}
 		switch {
+		case state.ConditionOf(c.Reason) != "": // The controller that writes the condition has recorded an event.
 		case state.Repeats(c.Incident) && !state.Repeats(c.Before):
 			event.Message = fmt.Sprintf("%s; flapping since %s, so further events are suppressed until it has been resolved for %s", c.Message, human.Time(reporting.TimeOf(c.StartedAt)), state.ReturnsWithin)
 			events = append(events, event)

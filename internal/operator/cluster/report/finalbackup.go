@@ -13,4 +13,11 @@ func reportFinalBackup(v *state.View, p plan.Plan, r *state.Report) {
 	if c := plan.FinalBackupCondition(v); hibernating && c.Type != "" {
 		r.SetCondition(c, v.Cluster.Recorded, v.Now)
 	}
+	// A member that is briefly unhealthy does not lead to another backup, but a pause does.
+	_, requested := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForUpgrade)
+	if p.RequestsBackup || (requested && p.MemberProgress != nil) {
+		if c := plan.UpgradeBackupCondition(v); c.Type != "" {
+			r.SetCondition(c, v.Cluster.Recorded, v.Now)
+		}
+	}
 }

@@ -34,7 +34,7 @@ func sightings(r state.Report, at time.Time) []sighting {
 		if _, is := incident.TroubleOf(c.Reason); !is || !condition.IsProblem(c) || c.Type == v1alpha1.ConditionAvailable && startsMembers(r, c, at) {
 			continue
 		}
-		if r.Phase == v1alpha1.PhaseHibernated && c.Type != v1alpha1.ConditionDegraded {
+		if r.Phase == v1alpha1.PhaseHibernated && c.Type != v1alpha1.ConditionDegraded && state.ConditionOf(c.Reason) == "" {
 			continue // It says how the cluster was before, or what it needs only when it wakes.
 		}
 		// Each member reports its own problems, and why it does not answer says more than that it does not.
@@ -144,6 +144,8 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 	switch {
 	case !state.IsRecent(i, at):
 		return false
+	case state.ConditionOf(s.Reason) != "":
+		return i.Reason == s.Reason || state.Lasts(i) && state.ConditionOf(i.Reason) == state.ConditionOf(s.Reason)
 	case s.member == "":
 		return i.Reason == s.Reason || state.Lasts(i) && i.Reason == v1alpha1.ReasonQuorumLost && s.Reason == v1alpha1.ReasonNoReadyMember
 	case !slices.Contains(i.Members, s.member) || state.IsOutage(i):
@@ -161,6 +163,9 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 
 // see notes a sighting.
 func see(i *v1alpha1.Incident, s sighting, at time.Time) {
+	if state.ConditionOf(s.Reason) != "" && (i.Reason != s.Reason || !state.Lasts(*i)) {
+		i.Reason, i.Message = s.Reason, reporting.FirstLine(s.Message, state.LongestIncident)
+	}
 	if !state.Lasts(*i) {
 		i.EndedAt, i.ReturnedAt, i.Times = nil, reporting.TimeTo(at), i.Times+1
 	}
@@ -245,7 +250,7 @@ func end(i *v1alpha1.Incident, old, now state.Report, at time.Time) {
 	doing, _ := old.Condition(v1alpha1.ConditionProgressing)
 	if removed := removed(*i, now); len(removed) > 0 && len(now.Members) > 0 {
 		i.Done = reporting.FirstLine(fmt.Sprintf("Removed member %s; the cluster is back at its full size", strings.Join(removed, " and ")), state.LongestIncident)
-	} else if remedy := remedies[doing.Reason]; remedy != "" {
+	} else if remedy := remedies[doing.Reason]; remedy != "" && state.ConditionOf(i.Reason) == "" {
 		i.Done = remedy
 	}
 }
@@ -290,5 +295,12 @@ func withoutExpectedProblems(v *state.View, r state.Report) state.Report {
 	if v.Cluster.DefersOnlyReplacements {
 		r.Conditions = slices.DeleteFunc(slices.Clone(r.Conditions), func(c reporting.Condition) bool { return c.Reason == v1alpha1.ReasonRestoreInFlight })
 	}
+	return r
+}
+
+// withBackupFailures returns a report with the conditions of other controllers that are incidents.
+func withBackupFailures(v *state.View, r state.Report) state.Report {
+	due, _ := v.BackupIncidents()
+	r.Conditions = slices.Concat(r.Conditions, due)
 	return r
 }

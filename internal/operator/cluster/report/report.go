@@ -88,7 +88,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportVersion(v, &r)
 	reportFinalBackup(v, p, &r)
 	r.Phase = phase(v, r, p)
-	r.Incidents = trackIncidents(old, withoutExpectedProblems(v, r), v.Cluster.Spec.Size, v.Now)
+	r.Incidents = trackIncidents(old, withBackupFailures(v, withoutExpectedProblems(v, r)), v.Cluster.Spec.Size, v.Now)
 	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
 	return keepFigures(r, old, v.Now, v.FleetSize)
 }

@@ -16,9 +16,9 @@ type Need struct {
 	RequeueAfter, Meanwhile time.Duration
 	// RestsFor is how long the cluster may be idle, see [Rest]. It is 0 if something is left to do.
 	RestsFor time.Duration
-	// Deadline is when the next member on a lost node is due for replacement, and WindowOpensAt when the closed maintenance window opens. Both
-	// may be zero.
-	Deadline, WindowOpensAt time.Time
+	// Deadline is when the next member on a lost node is due for replacement. WakeAt is when the closed maintenance window
+	// opens, or a failure of backups becomes an incident. Both may be zero.
+	Deadline, WakeAt time.Time
 	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
 	AwaitsDeadline bool
 }
@@ -27,7 +27,7 @@ type Need struct {
 func NeedOf(v *state.View, p plan.Plan, hasProblem bool) Need {
 	need := Need{
 		RequeueAfter: interval(v, p), RestsFor: restsFor(v, p, hasProblem),
-		Deadline: nextDeadline(v), WindowOpensAt: v.Rollout.OpensAt, AwaitsDeadline: awaitsDeadline(v, p),
+		Deadline: nextDeadline(v), WakeAt: wakeAt(v), AwaitsDeadline: awaitsDeadline(v, p),
 	}
 	if p.MemberProgress != nil {
 		if soon := interval(v, plan.Plan{Progress: *p.MemberProgress}); soon < settled {
@@ -35,6 +35,13 @@ func NeedOf(v *state.View, p plan.Plan, hasProblem bool) Need {
 		}
 	}
 	return need
+}
+
+func wakeAt(v *state.View) time.Time {
+	if _, at := v.BackupIncidents(); !at.IsZero() && (v.Rollout.OpensAt.IsZero() || at.Before(v.Rollout.OpensAt)) {
+		return at
+	}
+	return v.Rollout.OpensAt
 }
 
 // IsUnreachable reports whether no member has responded for minutes.

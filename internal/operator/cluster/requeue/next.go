@@ -31,7 +31,7 @@ func Next(s Situation) (after time.Duration, urgent bool) {
 		after = max(after, min(statusQuery.For(s.FleetSize), s.Deadline.Sub(s.Now)-deadlineLead))
 	}
 	after = min(after, cmp.Or(s.DiskInterval, after))
-	for _, at := range []time.Time{s.WindowOpensAt, s.Deadline} {
+	for _, at := range []time.Time{s.WakeAt, s.Deadline} {
 		if !at.IsZero() {
 			after = min(after, max(at.Sub(s.Now), time.Millisecond))
 		}

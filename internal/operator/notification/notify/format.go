@@ -26,17 +26,17 @@ type Subject struct {
 func (s Subject) String() string { return s.Namespace + "/" + s.Name }
 
 // page is what its messages link to.
-func (s Subject) page(class incident.Class) string { return incident.Page(s.Version, class) }
+func (s Subject) page(t incident.Trouble) string { return t.Runbook(s.Version) }
 
 // Slack is a message as Slack's incoming webhooks take it, and those of chat tools that are compatible.
 func Slack(s Subject, incidents []v1alpha1.Incident) ([]byte, error) {
 	var lines []string
 	for _, i := range incidents {
 		trouble, _ := incident.TroubleOf(i.Reason)
-		lines = append(lines, "*"+escaped(s.heading(i))+"*", escaped(s.description(i)), s.page(trouble.Class))
+		lines = append(lines, "*"+escaped(s.heading(i))+"*", escaped(s.description(i)), s.page(trouble))
 	}
 	if len(incidents) == 0 {
-		lines = []string{escaped(s.greeting()), s.page("")}
+		lines = []string{escaped(s.greeting()), s.page(incident.Trouble{})}
 	}
 	return json.Marshal(map[string]string{"text": strings.Join(lines, "\n")})
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -27,12 +26,8 @@ func labelsIn(told v1alpha1.ToldIncident) Labels {
 	return Labels{Reason: told.AlertName, Members: told.Members}
 }
 
-// escalated reports whether an incident has become more severe than its alert. Receivers route by severity, so a new alert replaces that one.
-func (l Labels) escalated(i v1alpha1.Incident) bool {
-	before, known := incident.TroubleOf(l.Reason)
-	now, _ := incident.TroubleOf(i.Reason)
-	return known && !before.Severity.AtLeast(now.Severity)
-}
+// outdated reports whether an incident has another cause than its alert, which a new alert then replaces.
+func (l Labels) outdated(i v1alpha1.Incident) bool { return l.Reason != "" && l.Reason != i.Reason }
 
 // Alert is an incident as a receiver knows it. It fires while the incident lasts.
 type Alert struct {
@@ -56,7 +51,7 @@ func (o Observation) alerts(r v1alpha1.NotificationsStatus, due []v1alpha1.Incid
 			all = append(all, Alert{i, labelsIn(r.Told[told])})
 		case told < 0:
 			all = append(all, Alert{due[n], LabelsOf(i)})
-		case state.Lasts(due[n]): // It has escalated.
+		case state.Lasts(due[n]): // Its cause has changed.
 			i.EndedAt = reporting.TimeTo(o.Now)
 			all = append(all, Alert{i, labelsIn(r.Told[told])}, Alert{due[n], LabelsOf(i)})
 		default:

@@ -43,23 +43,23 @@ func TestAlerts_GroupKeepsFiringAlerts(t *testing.T) {
 	r.groupIs("resolved QuorumLost[]")
 }
 
-func TestAlerts_LabelsChangeOnlyByEscalation(t *testing.T) {
+func TestAlerts_LabelsChangeOnlyWithTheCause(t *testing.T) {
 	r := newReceiver(t)
 	r.begins(1, v1alpha1.ReasonMemberDown)
 	r.Incidents[0].Members = []string{"demo-0"}
 	r.pass(time.Minute)
 	r.restarts()
-	r.Incidents[0].Reason, r.Incidents[0].Members = v1alpha1.ReasonDiskFull, []string{"demo-0", "demo-1"}
+	r.Incidents[0].Members = []string{"demo-0", "demo-1"}
 	r.begins(2, v1alpha1.ReasonNodeGone)
 	r.pass(time.Minute)
 	r.groupIs("firing NodeGone[]", "firing MemberDown[demo-0]")
-	r.Incidents[1].Reason = v1alpha1.ReasonDataDiffers
+	r.Incidents[1].Reason = v1alpha1.ReasonVolumeLost
 	r.pass(time.Minute)
-	r.groupIs("firing NodeGone[]", "resolved MemberDown[demo-0]", "firing DataDiffers[demo-0,demo-1]")
+	r.groupIs("firing NodeGone[]", "resolved MemberDown[demo-0]", "firing VolumeLost[demo-0,demo-1]")
 	r.Incidents[1].Members = []string{"demo-0", "demo-1", "demo-2"}
 	r.ends(1)
 	r.pass(time.Minute)
-	r.groupIs("firing NodeGone[]", "resolved DataDiffers[demo-0,demo-1]")
+	r.groupIs("firing NodeGone[]", "resolved VolumeLost[demo-0,demo-1]")
 }
 
 func TestAlerts_AreResentWhileTheyFire(t *testing.T) {

@@ -193,20 +193,24 @@ func (o Observation) news(r v1alpha1.NotificationsStatus, i v1alpha1.Incident) (
 	if !firing && !trouble.Severity.AtLeast(o.MinSeverity) {
 		return 0, false
 	}
+	delay := settled
+	if trouble.Class == incident.ClassBackup {
+		delay = 0 // It has become an incident only after the delay of its alert.
+	}
 	if state.Lasts(i) {
-		if firing && labelsIn(r.Told[n]).escalated(i) {
+		if firing && labelsIn(r.Told[n]).outdated(i) {
 			return 0, true
 		}
 		if state.Repeats(i) {
 			return 0, !firing
 		}
-		return settled - o.since(state.LastStart(i)), !firing
+		return delay - o.since(state.LastStart(i)), !firing
 	}
 	over := o.since(reporting.TimeOf(i.EndedAt))
 	if !firing {
 		// It was over before the receiver was told that it began: because that took too long, or because it was short.
 		known := n >= 0 && !reporting.TimeOf(r.Told[n].At).Before(state.LastStart(i))
-		short := reporting.TimeOf(i.EndedAt).Sub(state.LastStart(i)) < settled && !state.Repeats(i)
+		short := reporting.TimeOf(i.EndedAt).Sub(state.LastStart(i)) < delay && !state.Repeats(i)
 		if known || short || over > outdated || reporting.TimeOf(i.EndedAt).Before(reporting.TimeOf(r.StartedAt)) {
 			return 0, false
 		}

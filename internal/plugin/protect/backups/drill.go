@@ -31,7 +31,7 @@ func drillCommand(access *cli.Access) *cobra.Command {
 			"into a temporary cluster with one member, and verifies the data. If a drill is already running, the new one starts after it. " +
 			"With --wait, the command prints the recovery time (RTO), and fails if the drill fails.\n\n" +
 			"With --backup, the operator restores that backup of the cluster instead. The result does not change the cluster's RTO or conditions. " +
-			"Each EtcdBackup has the result of its last drill in status.lastDrill.",
+			"Each EtcdBackup has the result of the last drill that read it in status.lastDrill.",
 		Example:           "  kubectl etcd drill demo --wait\n  kubectl etcd drill demo --backup before-the-upgrade --wait -o json",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: cli.CompleteCluster(access),
@@ -153,6 +153,8 @@ func stepOfDrill(cluster *v1alpha1.EtcdCluster, drill *v1alpha1.DrillStatus, cho
 		message = cli.Condition(cluster.Status.Conditions, v1alpha1.ConditionDrilled).Message
 	}
 	switch {
+	case drill.Outcome == "Running" && drill.Backup == "":
+		return cli.Step{Doing: "restoring the continuous archive into a temporary cluster"}
 	case drill.Outcome == "Running":
 		return cli.Step{Doing: "restoring EtcdBackup " + drill.Backup + " into a temporary cluster"}
 	case drill.Outcome != "Succeeded":

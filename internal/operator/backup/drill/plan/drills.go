@@ -51,6 +51,8 @@ type Observation struct {
 	Chosen, ChoiceRefused string
 	// Blocked is why none may begin now; empty if one may.
 	Blocked string
+	// Hibernated reports whether the members are stopped on purpose.
+	Hibernated bool
 	// NameProblem is an object that has the name of the drill's EtcdCluster: another cluster's, or one that is left of an earlier drill.
 	NameProblem reporting.Problem
 	// Backup is the one that has the latest of what the cluster has, or leads to it; empty if there is none. Size is that of its data, in bytes.
@@ -66,8 +68,10 @@ type Observation struct {
 // Drill is an EtcdCluster that a backup is restored into.
 type Drill struct {
 	Scheduled, Started time.Time
+	// Backup is the EtcdBackup that it restores. It is empty for the continuous archive, which has base backups of its own.
+	Backup string
 	// Request is the cluster's request at the start of the drill.
-	Backup, Request string
+	Request string
 	// Chosen reports whether it restores a chosen backup instead of the latest data.
 	Chosen bool
 	// Terminating is whether it is being deleted.
@@ -80,6 +84,14 @@ type Drill struct {
 	Revision, Keys    int64
 	// Message is what its restore says, or the cluster as long as there is no restore.
 	Message string
+}
+
+// source names what the drill reads.
+func (d Drill) source() string {
+	if d.Backup == "" {
+		return "the continuous archive"
+	}
+	return "EtcdBackup " + d.Backup
 }
 
 // Outcomes.
@@ -153,7 +165,26 @@ func Decide(o Observation) (Decision, error) {
 	}
 	o.advance(&d, parsed)
 	o.overdue(&d, parsed)
+	o.reportOverdue(&d)
 	return d, nil
+}
+
+// reportOverdue sets the condition while overdue drills cannot start. A failed drill says more, and stays.
+func (o Observation) reportOverdue(d *Decision) {
+	c := d.Condition
+	overdue := !d.Overdue.IsZero() && o.Now.After(d.Overdue) && !o.Hibernated
+	// The first drill of an old cluster is overdue as soon as it is scheduled.
+	isNew := c.Reason == v1alpha1.ReasonDrillPending && o.Now.Sub(c.LastTransitionTime.Time) < Timeout
+	switch {
+	case overdue && !isNew && d.Status.DrillWaitsFor != "" && c.Reason != v1alpha1.ReasonDrillFailed:
+		c.Status, c.Reason = reporting.False, v1alpha1.ReasonDrillOverdue
+		c.Message = reporting.Brief("Two drills in a row were missed: " + d.Status.DrillWaitsFor)
+	case !overdue && c.Reason == v1alpha1.ReasonDrillOverdue:
+		c.Status, c.Reason, c.Message = reporting.Unknown, v1alpha1.ReasonDrillPending, "No drill has finished recently"
+	default:
+		return
+	}
+	d.Condition = reporting.Following(c, o.Condition, o.Now)
 }
 
 // advance follows the current drill, or starts the next one.
@@ -211,20 +242,21 @@ func (o Observation) checkDrill(d *Decision) {
 			d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
 		}
 		run.Keys, run.Revision, run.Seconds = new(seen.Keys), seen.Revision, seconds(took)
-		o.recordEnd(d, seen.Chosen, run, Succeeded, fmt.Sprintf("Restored EtcdBackup %s into a temporary cluster in %s, and verified %s at revision %d",
-			run.Backup, took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
+		o.recordEnd(d, seen.Chosen, run, Succeeded, fmt.Sprintf("Restored %s into a temporary cluster in %s, and verified %s at revision %d",
+			seen.source(), took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
-		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore EtcdBackup %s: %s", run.Backup, seen.Message))
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore %s: %s", seen.source(), seen.Message))
 		d.End = !seen.Terminating
 	case seen.Terminating:
 		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 	case age > o.timeout():
-		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("EtcdBackup %s was not restored within %s: %s", run.Backup, o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore %s within %s: %s",
+			seen.source(), o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
 		d.End = true
 	default:
 		if !known {
-			d.addEvent(false, v1alpha1.ReasonDrillBegun, fmt.Sprintf("Started a drill: restoring EtcdBackup %s into EtcdCluster %s", run.Backup, o.Name))
+			d.addEvent(false, v1alpha1.ReasonDrillBegun, fmt.Sprintf("Started a drill: restoring %s into EtcdCluster %s", seen.source(), o.Name))
 		}
 		*recordOf(&d.Status, seen.Chosen) = &run
 		d.RequeueAfter = min(running, o.timeout()-age+soon)
