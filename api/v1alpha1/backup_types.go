@@ -99,7 +99,8 @@ type BackupVerification struct {
 	Every int32 `json:"every,omitempty"`
 }
 
-// BackupRetention keeps a scheduled backup if any rule matches it. With {}, or if all rules are 0, all backups are kept.
+// BackupRetention keeps a scheduled backup if any rule matches it. With {}, or if all rules are 0, all backups are
+// kept.
 type BackupRetention struct {
 	// KeepLast is the number of most recent backups to keep.
 	// +kubebuilder:validation:Minimum=0

@@ -97,8 +97,8 @@ const (
 	ReasonMajorityInOneZone = "MajorityInOneZone"
 	// The backup before hibernation, or before a change of the minor version, is stored.
 	ReasonFinalBackupStored = "FinalBackupStored"
-	// The cluster hibernates or changes its minor version without a final backup, so its latest writes may be only on its
-	// PVCs. The message has the cause.
+	// The cluster hibernates or changes its minor version without a final backup, so its latest writes may be only on
+	// its PVCs. The message has the cause.
 	ReasonFinalBackupSkipped = "FinalBackupSkipped"
 	// Event only: a member was defragmented. The message shows the space released.
 	ReasonDefragmented = "Defragmented"

@@ -69,7 +69,7 @@ func TestWhyThereIsNoConnection(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err := agent.Agent{Root: root}.Do(t.Context(), task.Task{
-				Kind: task.Backup, Name: "import", Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba-2fa1-11d2-883f-0016d3cca427"},
+				Kind: task.Backup, Name: "import", Cluster: ownerInTask,
 				Store: task.Store{Folder: new("")}, Source: &task.Source{URLs: []string{c.url}, TLS: c.trust != nil},
 			})
 			if err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), c.url) {

@@ -48,7 +48,8 @@ func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
 			}
 			paths := map[string]bool{directory + "a-1": true}
 			paths[directory+c.other] = !c.optional
-			err = Agent{Output: t.Output()}.deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
+			err = Agent{Output: t.Output()}.deleteNamed(t.Context(), store,
+				task.BackupDeletion{Paths: paths, DryRun: c.dryRun})
 			if (err == nil) != (c.problem == "") || err != nil && !strings.Contains(err.Error(), c.problem) {
 				t.Errorf("got %v, want %q", err, c.problem)
 			}

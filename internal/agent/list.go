@@ -39,7 +39,9 @@ func (a Agent) list(ctx context.Context, s objectstore.Store, t task.Task) error
 }
 
 // describeStore returns the entries of a listing, including its end.
-func describeStore(ctx context.Context, s objectstore.Store, t task.Task, progress *storeProgress) ([]task.Found, error) {
+func describeStore(
+	ctx context.Context, s objectstore.Store, t task.Task, progress *storeProgress,
+) ([]task.Found, error) {
 	var only string
 	l, err := listJoined(ctx, s, t.Name, progress)
 	// A bucket policy may allow only one namespace.

@@ -38,7 +38,8 @@ func (s generatedStore) Walk(_ context.Context, _, _ string, visit func(objectst
 func archiveName(directory string, first, last, seconds int) objectstore.Object {
 	const layout = "20060102T150405.000000000Z"
 	start := time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)
-	name := listedPath + fmt.Sprintf("archive/%s/%s/%020d-%020d-%s", start.Format(layout), directory, first, last, start.Add(time.Duration(seconds)*time.Second).Format(layout))
+	name := listedPath + fmt.Sprintf("archive/%s/%s/%020d-%020d-%s", start.Format(layout), directory, first, last,
+		start.Add(time.Duration(seconds)*time.Second).Format(layout))
 	if directory == "bases" {
 		name += fmt.Sprint("-base-", first)
 	}
@@ -55,7 +56,8 @@ func TestListJoined_KeepsOneEntryForAnArchiveWithoutGaps(t *testing.T) {
 		visit(objectstore.Object{Name: listedPath + "base-1/manifest.json"})
 	}
 	l, err := listJoined(t.Context(), generatedStore{objects: generate}, "", &storeProgress{})
-	if err != nil || len(l.objects) != 3 || l.clusters[listedCluster.Path()].Totals != (task.Totals{Objects: segments + 2, Size: 10*segments + 10, ArchiveSize: 10 * segments}) {
+	want := task.Totals{Objects: segments + 2, Size: 10*segments + 10, ArchiveSize: 10 * segments}
+	if err != nil || len(l.objects) != 3 || l.clusters[listedCluster.Path()].Totals != want {
 		t.Fatalf("%d entries, %+v: %v", len(l.objects), l.clusters[listedCluster.Path()], err)
 	}
 	found, err := l.describeCluster(t.Context(), listedCluster, nil, false, false)
@@ -68,7 +70,8 @@ func TestListJoined_KeepsOneEntryForAnArchiveWithoutGaps(t *testing.T) {
 	}
 	l.forRecovery = true
 	for want, hasBackup := range []bool{false, true} {
-		if found, err := l.describeCluster(t.Context(), listedCluster, nil, hasBackup, false); err != nil || len(found) != want {
+		found, err := l.describeCluster(t.Context(), listedCluster, nil, hasBackup, false)
+		if err != nil || len(found) != want {
 			t.Errorf("with a backup (%t), a recovery finds %d ranges: %v", hasBackup, len(found), err)
 		}
 	}
@@ -123,12 +126,14 @@ func TestDeleteCluster_LeavesNoOlderBackupAndNoPartialOneIfItIsInterrupted(t *te
 	now := time.Now()
 	var objects []objectstore.Object
 	for i, name := range []string{"a-new/manifest.json", data, "b-old/manifest.json", "earlier/timeline-000001.json"} {
-		objects = append(objects, objectstore.Object{Name: listedPath + name, Modified: now.Add(-time.Duration(i) * time.Hour)})
+		objects = append(objects, objectstore.Object{Name: listedPath + name,
+			Modified: now.Add(-time.Duration(i) * time.Hour)})
 	}
 	want := []string{"b-old/manifest.json", "a-new/manifest.json", data, "earlier/timeline-000001.json"}
 	for limit := range len(want) + 1 {
 		s := &interruptedStore{listing: listing{objects: objects}, limit: limit}
-		err := deleter{s, &storeProgress{}}.deleteCluster(t.Context(), task.FoundCluster{Cluster: listedCluster, Modified: now})
+		err := deleter{s, &storeProgress{}}.deleteCluster(t.Context(),
+			task.FoundCluster{Cluster: listedCluster, Modified: now})
 		if (err == nil) != (limit == len(want)) || !slices.Equal(s.deleted, want[:limit]) {
 			t.Errorf("deleted %v, want %v: %v", s.deleted, want[:limit], err)
 		}

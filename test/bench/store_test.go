@@ -56,7 +56,8 @@ func TestBenchStore(t *testing.T) {
 			list, remove = append(list, listed.took), append(remove, deleted.took)
 			silence = append(silence, max(listed.silence, deleted.silence))
 			b.fill(name, count-2)
-			rcloneRemove = append(rcloneRemove, b.rclone("delete --use-server-modtime --fast-list --min-age 1ms", directory))
+			rcloneRemove = append(rcloneRemove,
+				b.rclone("delete --use-server-modtime --fast-list --min-age 1ms", directory))
 		}
 		t.Logf("%d backups: list %s, rclone %s; delete %s, rclone %s; longest silence %s",
 			count, row(list), row(rcloneList), row(remove), row(rcloneRemove), row(silence))
@@ -81,7 +82,8 @@ func (b storeBench) fill(name string, count int) {
 	cluster := snapshot.Cluster{Namespace: b.Namespace, Name: name, UID: string(uuid.NewUUID()), EtcdID: "1"}
 	bucket, _ := b.store.Locate("many")
 	put := func(ctx context.Context, object string, content []byte) error {
-		_, err := b.store.PutObject(ctx, bucket, object, bytes.NewReader(content), int64(len(content)), minio.PutObjectOptions{})
+		_, err := b.store.PutObject(ctx, bucket, object, bytes.NewReader(content), int64(len(content)),
+			minio.PutObjectOptions{})
 		return err
 	}
 	err := objectstore.ForEach(b.T.Context(), count, func(ctx context.Context, i int) error {
@@ -107,7 +109,8 @@ func (b storeBench) fill(name string, count int) {
 
 func (b storeBench) rclone(arguments, directory string) time.Duration {
 	login := &corev1.Secret{}
-	if err := b.Get(b.T.Context(), client.ObjectKey{Namespace: b.Namespace, Name: live.StoreCredentials}, login); err != nil {
+	err := b.Get(b.T.Context(), client.ObjectKey{Namespace: b.Namespace, Name: live.StoreCredentials}, login)
+	if err != nil {
 		b.T.Fatal(err)
 	}
 	s3 := b.store.Bucket("many").S3

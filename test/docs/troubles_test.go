@@ -12,7 +12,8 @@ import (
 func TestTroublesReference(t *testing.T) {
 	rows := [][]string{{"reason", "class", "severity", "the operator"}}
 	for _, group := range []string{
-		"reasons of health", "reasons of problems", "reasons of an EtcdBackup", "reasons of BackedUp", "reasons of Archived",
+		"reasons of health", "reasons of problems", "reasons of an EtcdBackup", "reasons of BackedUp",
+		"reasons of Archived",
 		"reasons of Decryptable", "reasons of Copied", "reasons of Drilled",
 	} {
 		for _, reason := range constantTables(t, "api/v1alpha1/reasons.go")[group] {

@@ -115,7 +115,8 @@ var _ = Describe("A cluster under policies for pods and PDBs", Label("backup"), 
 			"recover --name copy STORE", "drill demo --wait",
 			"restore demo --backup first --prefix /app/ --name keys --wait", "restore rollback keys --wait",
 			"restore demo --backup first --name whole --yes --wait",
-			"compact demo", "move-leader demo", "defrag demo --wait", "restart demo --wait", "replace demo demo-0 --wait",
+			"compact demo", "move-leader demo", "defrag demo --wait", "restart demo --wait",
+			"replace demo demo-0 --wait",
 			"hibernate demo --wait", "wake demo --wait", "backups delete adopted --yes STORE",
 		)
 		Expect(k.Shell("kubectl etcd shell demo -- get /app/a --print-value-only")).To(HaveSuffix("1\n"))

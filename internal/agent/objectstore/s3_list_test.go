@@ -26,7 +26,8 @@ func TestS3List_RetriesOnlyTheThrottledPage(t *testing.T) {
 			w.WriteHeader(http.StatusServiceUnavailable)
 			return
 		}
-		fmt.Fprintf(w, "<ListBucketResult><IsTruncated>%t</IsTruncated><NextContinuationToken>next</NextContinuationToken>"+
+		fmt.Fprintf(w, "<ListBucketResult><IsTruncated>%t</IsTruncated>"+
+			"<NextContinuationToken>next</NextContinuationToken>"+
 			"<Contents><Key>a/%s-object</Key></Contents></ListBucketResult>", token == "", token)
 	}))
 	defer server.Close()

@@ -90,7 +90,8 @@ func (w *volumeWalk) visit(name string, entry fs.DirEntry) error {
 // skip records a directory that cannot be read. A cluster's directory fails the listing instead, because a recovery
 // would choose older data without it.
 func (w *volumeWalk) skip(directory string, err error) error {
-	if !errors.Is(err, fs.ErrPermission) || task.InClusterDirectory(directory) || !strings.HasPrefix(directory, w.prefix) {
+	if !errors.Is(err, fs.ErrPermission) || task.InClusterDirectory(directory) ||
+		!strings.HasPrefix(directory, w.prefix) {
 		return err
 	}
 	w.skipped = append(w.skipped, directory)

@@ -11,8 +11,8 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
-// Delete removes a backup: first its manifest, by which it ends to be one. It can be repeated, and is no error if there is
-// nothing. If the store was told to keep an object, the error says so, and the others are removed.
+// Delete removes a backup, starting with its manifest. It is idempotent. If the store's retention protects an object,
+// it removes the others and returns that error.
 func Delete(ctx context.Context, s objectstore.Store, c Cluster, name string) error {
 	if err := s.Delete(ctx, path.Join(c.folder(name), ManifestName)); err != nil {
 		return err

@@ -118,7 +118,9 @@ func markUsed(ctx context.Context, cached, live client.Reader, cluster *v1alpha1
 }
 
 // create returns the step that creates the due backup, and reports a refusal in the condition.
-func (r *ScheduleReconciler) create(cluster *v1alpha1.EtcdCluster, o schedule.Observation, d schedule.Decision) reconcile.Step {
+func (r *ScheduleReconciler) create(
+	cluster *v1alpha1.EtcdCluster, o schedule.Observation, d schedule.Decision,
+) reconcile.Step {
 	return func(ctx context.Context) error {
 		backup := ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)
 		if settings, err := r.storeSettings(ctx, cluster); err == nil { // Without them, only the time triggers a retry.

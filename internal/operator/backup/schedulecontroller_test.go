@@ -84,7 +84,8 @@ func TestARestoredBackupIsKept(t *testing.T) {
 		v1alpha1.ReasonWaiting: {"demo-2"}, v1alpha1.ReasonAwaitingApproval: {"demo-1", "demo-2"},
 	} {
 		cluster := controllertest.Demo()
-		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly",
+			Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 		cluster.Status.ClusterID = now
 		cluster.Annotations = map[string]string{naming.AnnotationOrigin: `{"clusterIDs":["restored"],"backup":"demo-1","path":"default/demo/1/demo-1"}`}
 		objects := []client.Object{cluster}
@@ -129,7 +130,8 @@ func TestRetention_KeepsABackupUntilItsDrillHasEnded(t *testing.T) {
 		running, kept bool
 	}{"requested": {kept: true}, "its cluster exists": {status: ended, running: true, kept: true}, "ended": {status: ended}} {
 		cluster := controllertest.Demo()
-		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly", Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
+		cluster.Spec.Backup = &v1alpha1.BackupSpec{Schedule: "@yearly",
+			Retention: &v1alpha1.BackupRetention{KeepLast: 1}}
 		cluster.Annotations, cluster.Status.Backup = map[string]string{v1alpha1.AnnotationDrill: request}, c.status
 		objects := []client.Object{cluster}
 		if c.running {
@@ -169,7 +171,8 @@ func TestSchedule_ReportsARefusedBackupUntilItExists(t *testing.T) {
 	for _, writes := range []bool{true, false} {
 		_, err := s.Reconcile()
 		said := s.Condition("BackedUp")
-		if err == nil || !strings.HasPrefix(said, "False BackupBlocked") || slices.Contains(s.Writes, "report demo") != writes {
+		if err == nil || !strings.HasPrefix(said, "False BackupBlocked") ||
+			slices.Contains(s.Writes, "report demo") != writes {
 			t.Errorf("it says %q after %v: %v", said, s.Writes, err)
 		}
 	}

@@ -77,7 +77,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return &reconcile.Result{RequeueAfter: reconcile.Soon}, nil
 	}
 	if r.staysIdle(ctx, mem, cluster) {
-		after, _ := requeue.Next(requeue.Situation{Need: requeue.Need{RequeueAfter: mem.idle.interval, WakeAt: mem.idle.Until}, Now: r.Reader.Now()})
+		need := requeue.Need{RequeueAfter: mem.idle.interval, WakeAt: mem.idle.Until}
+		after, _ := requeue.Next(requeue.Situation{Need: need, Now: r.Reader.Now()})
 		return &reconcile.Result{RequeueAfter: after}, nil
 	}
 	if correct, err := (&restore.Reader{Reader: r.Reader.Reader}).FalseNotes(ctx, cluster); err != nil || len(correct) > 0 {

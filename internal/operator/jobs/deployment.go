@@ -65,8 +65,9 @@ func Deployment(c resources.Cluster, agent Agent, app string) (*appsv1.Deploymen
 	container.Ports = []corev1.ContainerPort{{Name: "metrics", ContainerPort: task.Port, Protocol: corev1.ProtocolTCP}}
 	container.LivenessProbe, container.ReadinessProbe = probe("/healthz", 10, 6), probe("/readyz", 5, 2)
 	return &appsv1.Deployment{
-		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name, Labels: template.Labels, OwnerReferences: []metav1.OwnerReference{agent.Owner}},
+		TypeMeta: metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
+		ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name, Labels: template.Labels,
+			OwnerReferences: []metav1.OwnerReference{agent.Owner}},
 		Spec: appsv1.DeploymentSpec{
 			Replicas: ptr.To[int32](1),
 			Strategy: replaceFollower,

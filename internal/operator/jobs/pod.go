@@ -35,7 +35,8 @@ func (a Agent) PodTemplate(app string) corev1.PodTemplateSpec {
 		SecurityContext:              a.IDs.Security(nil),
 	}
 	if v := a.Volumes; v != nil {
-		pod.SecurityContext, pod.Affinity, pod.TopologySpreadConstraints = a.IDs.Security(v.Security), v.Affinity, v.Spread
+		pod.SecurityContext = a.IDs.Security(v.Security)
+		pod.Affinity, pod.TopologySpreadConstraints = v.Affinity, v.Spread
 		pod.SchedulerName, pod.PriorityClassName = v.SchedulerName, v.PriorityClassName
 	}
 	metadata := metav1.ObjectMeta{Labels: a.labels(app), Annotations: naming.Plain(a.Spec.Annotations)}
@@ -67,7 +68,7 @@ func MemberMetadata(spec v1alpha1.AgentSpec) v1alpha1.PodMetadata {
 	return metadata
 }
 
-// labels are those of the spec and the operator's own, which count.
+// labels returns the spec's labels and the operator's, which take precedence.
 func (a Agent) labels(app string) map[string]string {
 	labels := map[string]string{}
 	maps.Copy(labels, naming.Plain(a.Spec.Labels))
@@ -82,7 +83,7 @@ func (a Agent) labels(app string) map[string]string {
 	return labels
 }
 
-// pullSecrets are those of the cluster's pods, and those of the spec that are not among them.
+// pullSecrets returns the members' pull Secrets and the spec's, without duplicates.
 func (a Agent) pullSecrets() []corev1.LocalObjectReference {
 	all := a.PullSecrets
 	for _, secret := range a.Spec.ImagePullSecrets {

@@ -169,11 +169,13 @@ func parseFound(lines []byte) ([]task.Found, task.FoundEnd, error) {
 			return all, *found.End, nil
 		default:
 			return nil, task.FoundEnd{}, answerError{fmt.Errorf(
-				"the agent found %d entries, but only %d were received: narrow the list with --prefix", found.End.Count, len(all))}
+				"the agent found %d entries, but only %d were received: narrow the list with --prefix", found.End.Count,
+				len(all))}
 		}
 	}
 	if passed != "" {
-		return nil, task.FoundEnd{}, answerError{fmt.Errorf("the agent's list is incomplete and ends with %.200q", passed)}
+		return nil, task.FoundEnd{}, answerError{fmt.Errorf("the agent's list is incomplete and ends with %.200q",
+			passed)}
 	}
 	return nil, task.FoundEnd{}, answerError{errors.New("the agent's list is incomplete")}
 }

@@ -19,7 +19,8 @@ func TestAListHasToBeWhole(t *testing.T) {
 			t.Errorf("%q: %v", lines, err)
 		}
 	}
-	all, _, err := parseFound([]byte("{\"backup\":{\"path\":\"a\"}}\nSDK WARN no checksum\n{\"level\":\"warn\"}\n{\"end\":{\"count\":1}}\n"))
+	all, _, err := parseFound([]byte("{\"backup\":{\"path\":\"a\"}}\nSDK " +
+		"WARN no checksum\n{\"level\":\"warn\"}\n{\"end\":{\"count\":1}}\n"))
 	if err != nil || len(all) != 1 || all[0].Backup.Path != "a" {
 		t.Errorf("%+v, %v", all, err)
 	}

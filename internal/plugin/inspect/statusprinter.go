@@ -57,7 +57,8 @@ func (p statusPrinter) Write(text []byte) (int, error) {
 
 func (p statusPrinter) phase(s *summary) string {
 	color := yellow
-	if troubled := len(s.runbooks(p.version)) > 0; troubled && cli.Condition(s.Conditions, v1alpha1.ConditionAvailable).Status != metav1.ConditionTrue {
+	troubled := len(s.runbooks(p.version)) > 0
+	if troubled && cli.Condition(s.Conditions, v1alpha1.ConditionAvailable).Status != metav1.ConditionTrue {
 		color = red
 	} else if !troubled && s.Phase == v1alpha1.PhaseRunning {
 		color = green
@@ -240,8 +241,8 @@ func (s *summary) runbooks(version string) (all []string) {
 	return all
 }
 
-// trouble is the worst that the conditions tell of, apart from backups; the first of those that are equally bad. Members that do not answer may only do so since their certificates
-// are lost.
+// trouble is the first of the worst failures in the conditions, apart from backups. Members may be unreachable only
+// because their certificates are lost.
 func (s *summary) trouble() (worst incident.Trouble, found bool) {
 	for _, c := range s.shownConditions() {
 		trouble, is := incident.TroubleOf(c.Reason)

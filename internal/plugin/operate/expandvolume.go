@@ -121,7 +121,8 @@ func (e expansion) copyVolume(ctx context.Context, set *appsv1.StatefulSet, verb
 	pod.NodeSelector = member.NodeSelector // The new volume has to be where the member can run.
 	copier := agent.Container(jobs.AgentContainer, e.image, task.Etcd+"/etcd-agent", verb, "/from", "/to")
 	copier.SecurityContext = member.Containers[0].SecurityContext
-	copier.VolumeMounts = []corev1.VolumeMount{{Name: "from", MountPath: "/from", ReadOnly: true}, {Name: "to", MountPath: "/to"}}
+	copier.VolumeMounts = []corev1.VolumeMount{{Name: "from", MountPath: "/from", ReadOnly: true},
+		{Name: "to", MountPath: "/to"}}
 	pod.Containers = []corev1.Container{copier}
 	for name, pvc := range map[string]string{"from": from, "to": to.Name} {
 		source := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pvc}}

@@ -153,7 +153,8 @@ func commandAgent(cluster *v1alpha1.EtcdCluster, job string) jobs.Agent {
 	spec, member := jobs.SpecOf(cluster), cluster.Spec.PodTemplate.Spec
 	spec.Tolerations = slices.Concat(member.Tolerations, spec.Tolerations)
 	return jobs.Agent{
-		Owner: metav1.OwnerReference{Name: job}, AgentOf: cluster.Name, Spec: spec, PullSecrets: member.ImagePullSecrets,
+		Owner: metav1.OwnerReference{Name: job}, AgentOf: cluster.Name, Spec: spec,
+		PullSecrets: member.ImagePullSecrets,
 	}
 }
 
@@ -164,8 +165,10 @@ func sessionJob(cluster *v1alpha1.EtcdCluster, member string, ids resources.PodI
 	root := built.RootPassword()
 	agent := commandAgent(cluster, "etcdctl-"+strings.ToLower(rand.Text()[:8]))
 	agent.IDs = ids
-	// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's command.
-	container := agent.Container("etcdctl", built.Image(), etcdctlProgram, "watch", "--interactive", "--dial-timeout=1m")
+	// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's
+	// command.
+	container := agent.Container("etcdctl", built.Image(), etcdctlProgram, "watch", "--interactive",
+		"--dial-timeout=1m")
 	container.ImagePullPolicy, container.Stdin = cluster.Spec.PodTemplate.Spec.ImagePullPolicy, true
 	container.Env = []corev1.EnvVar{
 		{Name: "ETCDCTL_ENDPOINTS", Value: strings.Join(endpoints, ",")},

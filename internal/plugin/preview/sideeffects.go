@@ -30,7 +30,8 @@ func (p *play) noteSideEffects(decided decision.Decision) {
 	if _, backsUp := decided.Report.Condition(v1alpha1.ConditionBackedUpForHibernation); backsUp && len(decided.Actions) > 0 {
 		p.note("the members stop only after a final backup, whose duration is not included")
 	}
-	if c, _ := decided.Report.Condition(v1alpha1.ConditionBackedUpForUpgrade); c.Reason == v1alpha1.ReasonFinalBackupStored {
+	c, _ := decided.Report.Condition(v1alpha1.ConditionBackedUpForUpgrade)
+	if c.Reason == v1alpha1.ReasonFinalBackupStored {
 		p.note("the operator takes a backup before each change of the minor version, whose duration is not included")
 	}
 }

@@ -123,8 +123,11 @@ func TestAgentPod_NamesWhyItDidNotAnswer(t *testing.T) {
 
 func TestUnreadableAnswer_NamesBothVersions(t *testing.T) {
 	k := plugintest.ClientWith(t)
-	plugintest.ServeAgents(t, k, func(_ task.Task, _ io.Reader, out io.Writer) { _, _ = io.WriteString(out, "later format\n") })
-	arguments := []string{"get", "db", "key", "--image", "agent:v9.0.0", "--store", plugintest.SavedAs(t, "s3: {bucket: b}", false)}
+	plugintest.ServeAgents(t, k, func(_ task.Task, _ io.Reader, out io.Writer) {
+		_, _ = io.WriteString(out, "later format\n")
+	})
+	arguments := []string{"get", "db", "key", "--image", "agent:v9.0.0", "--store",
+		plugintest.SavedAs(t, "s3: {bucket: b}", false)}
 	_, err := plugintest.Run(t, k, arguments, Group)
 	for _, want := range []string{"cannot read the agent's answer", "The plugin has version", "agent:v9.0.0"} {
 		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "retry") {

@@ -72,7 +72,8 @@ func (s *scene) expectAlert(rule alertRule, query string, after time.Duration, c
 			if strings.HasSuffix(family.GetName(), "_timestamp_seconds") {
 				value -= float64(time.Now().Unix()) // The time of promtool starts at 0.
 			}
-			if strings.Contains(name, fmt.Sprintf("namespace=%q", s.namespace)) && strings.Contains(rule.Expr, family.GetName()) {
+			if strings.Contains(name, fmt.Sprintf("namespace=%q", s.namespace)) &&
+				strings.Contains(rule.Expr, family.GetName()) {
 				series = append(series, map[string]string{"series": name, "values": fmt.Sprintf("%.0f+0x100", value)})
 			}
 		}

@@ -66,7 +66,8 @@ func backupFailures() []backupFailure {
 			"wrong credentials", v1alpha1.ReasonArchiverNotReady, "credentialsSecret",
 			archive, wrong(storeSecret, "secret-access-key", "wrong"), rightSecrets,
 		},
-		{"missing bucket", v1alpha1.ReasonBackupFailed, "s3.bucket", schedule, bucket("typo"), bucket(storetest.Bucket)},
+		{"missing bucket", v1alpha1.ReasonBackupFailed, "s3.bucket", schedule, bucket("typo"),
+			bucket(storetest.Bucket)},
 		{
 			"wrong key", v1alpha1.ReasonKeyUnusable, "Secret " + identitySecret,
 			nil, wrong(identitySecret, "identity.txt", newIdentity()), rightSecrets,
@@ -77,7 +78,8 @@ func backupFailures() []backupFailure {
 		},
 		{
 			"stopped archive", v1alpha1.ReasonArchiverNotReady, "Storage",
-			archive, answer(storetest.Fault{Status: http.StatusInsufficientStorage, Code: "StorageFull"}), answer(storetest.Fault{}),
+			archive, answer(storetest.Fault{Status: http.StatusInsufficientStorage, Code: "StorageFull"}),
+			answer(storetest.Fault{}),
 		},
 		{
 			"failed drill", v1alpha1.ReasonDrillFailed, "EtcdBackup damaged", nil,
@@ -110,10 +112,13 @@ func TestBackupFailure_IsReportedEverywhere(t *testing.T) {
 			f.expectReports()
 			f.end()
 			f.expectNotifications("firing", "resolved")
-			if status := f.kubectlEtcd("status", "demo"); statusRow(status, "Problems") != "none" || statusRow(status, "Runbook") != "" {
+			status := f.kubectlEtcd("status", "demo")
+			if statusRow(status, "Problems") != "none" || statusRow(status, "Runbook") != "" {
 				t.Errorf("after the repair, the status is:\n%s", status)
 			}
-			f.eventually("the alert has cleared", patience, func() error { return f.expectAlert(f.rule, "ALERTS", 0, 0) })
+			f.eventually("the alert has cleared", patience, func() error {
+				return f.expectAlert(f.rule, "ALERTS", 0, 0)
+			})
 		})
 	}
 }
@@ -144,7 +149,8 @@ func (f *failingBackups) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
 	_ = json.NewDecoder(r.Body).Decode(&message)
 	f.mutex.Lock()
 	defer f.mutex.Unlock()
-	f.heard = append(f.heard, slices.DeleteFunc(message.Alerts, func(a receivedAlert) bool { return a.Labels["class"] == "" })...)
+	f.heard = append(f.heard, slices.DeleteFunc(message.Alerts,
+		func(a receivedAlert) bool { return a.Labels["class"] == "" })...)
 }
 
 func (f *failingBackups) alerts() []receivedAlert {
@@ -164,7 +170,8 @@ func newFailingBackups(t *testing.T, failure backupFailure) *failingBackups {
 	webhook := httptest.NewServer(f)
 	t.Cleanup(webhook.Close)
 	f.create(&corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "alerts"}, StringData: map[string]string{"url": webhook.URL},
+		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: "alerts"},
+		StringData: map[string]string{"url": webhook.URL},
 	})
 	f.gateway = f.s3Server()
 	f.proxy = storetest.NewProxy(t, f.gateway)
@@ -241,7 +248,8 @@ func (f *failingBackups) expectReports() {
 	f.expectNotifications("firing")
 	alert := f.alerts()[0]
 	if alert.Labels["alertname"] != f.reason || alert.Labels["severity"] != f.rule.Labels["severity"] ||
-		!strings.HasSuffix(alert.Annotations["runbook_url"], runbook) || !strings.Contains(alert.Annotations["description"], f.cause) {
+		!strings.HasSuffix(alert.Annotations["runbook_url"], runbook) ||
+		!strings.Contains(alert.Annotations["description"], f.cause) {
 		f.Errorf("the notification does not name %s, %q and %s: %+v", f.reason, f.cause, runbook, alert)
 	}
 }
@@ -276,7 +284,8 @@ func (f *failingBackups) damage(name string) *v1alpha1.EtcdBackup {
 	if err != nil || len(files) != 1 {
 		f.Fatalf("the snapshots of %s are %v: %v", name, files, err)
 	}
-	if err := os.WriteFile(files[0], bytes.Repeat([]byte{0}, int(backup.Status.StoredSize.Value())), 0o600); err != nil {
+	err := os.WriteFile(files[0], bytes.Repeat([]byte{0}, int(backup.Status.StoredSize.Value())), 0o600)
+	if err != nil {
 		f.Fatal(err)
 	}
 	return backup

@@ -74,7 +74,8 @@ func TestDrills(t *testing.T) {
 	store := s.store()
 	s.create(s.demo(1, continuous(store), func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.PodTemplate.Metadata.Labels = map[string]v1alpha1.LabelValue{"app": "store"}
-		spec.Backup.Agent = &v1alpha1.AgentSpec{Labels: map[string]v1alpha1.LabelValue{"team": "shop", naming.LabelApp: "x"}}
+		spec.Backup.Agent = &v1alpha1.AgentSpec{Labels: map[string]v1alpha1.LabelValue{"team": "shop",
+			naming.LabelApp: "x"}}
 	}))
 	s.settled()
 	s.keepsUp()
@@ -108,8 +109,10 @@ func TestDrills(t *testing.T) {
 		}
 		return nil
 	})
-	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "Restored the continuous archive", "21 keys", fmt.Sprintf("at revision %d", last))
-	if done.DrillSucceededAt == nil || done.DrillTook == nil || done.DrillTook.Duration <= 0 || done.Drill.Backup != "" || done.DrillRevision != last {
+	done := s.drillIs(v1alpha1.DrillOutcome(drillplan.Succeeded), "Restored the continuous archive", "21 keys",
+		fmt.Sprintf("at revision %d", last))
+	if done.DrillSucceededAt == nil || done.DrillTook == nil || done.DrillTook.Duration <= 0 ||
+		done.Drill.Backup != "" || done.DrillRevision != last {
 		t.Errorf("it says %+v", done)
 	}
 	s.noDrill()

@@ -44,8 +44,10 @@ func (s *scene) storeDirectory() string {
 // noticesTheOtherSite makes the periodic check of the store due until it reports the other cluster.
 func (s *scene) noticesTheOtherSite(clock *skewed) {
 	s.Helper()
-	clock.jump(-10 * time.Minute)                                                                                     // With a clock that is ahead, the new Job would seem to have timed out.
-	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 9} }) // It only triggers a reconcile.
+	// With a clock that is ahead, the new Job would seem to have timed out.
+	clock.jump(-10 * time.Minute)
+	// It only triggers a reconcile.
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 9} })
 	s.says("DataContinued", v1alpha1.ReasonEarlierDataFound, "An original and its copy")
 	clock.jump(10 * time.Minute)
 }

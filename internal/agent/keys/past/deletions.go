@@ -49,7 +49,8 @@ func (s Sources) SendDeletions(ctx context.Context, query task.Query, send Send)
 		if current == nil || c.Revision != current.FirstRevision {
 			flush()
 			current = &keyDeletion{common: map[string]string{}, Burst: task.Burst{
-				Time: cmp.Or(c.Time, c.After), Estimated: c.Time.IsZero(), FirstRevision: c.Revision, LastRevision: c.Revision,
+				Time: cmp.Or(c.Time, c.After), Estimated: c.Time.IsZero(), FirstRevision: c.Revision,
+				LastRevision: c.Revision,
 			}}
 		}
 		current.add(string(c.Key), query.Selector.Prefixes)

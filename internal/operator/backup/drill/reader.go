@@ -130,7 +130,8 @@ func (r *Reader) drill(ctx context.Context, c resources.Cluster, observed *Obser
 		Request: catalog.DrillRequest(live), Scheduled: scheduled, Started: live.CreationTimestamp.Time, Terminating: !live.DeletionTimestamp.IsZero(),
 		Available: meta.IsStatusConditionTrue(live.Status.Conditions, v1alpha1.ConditionAvailable),
 	}
-	if bootstrap := live.Spec.Bootstrap; bootstrap != nil && !bootstrap.Latest { // Otherwise the backup only locates the archive.
+	// Otherwise the backup only locates the archive.
+	if bootstrap := live.Spec.Bootstrap; bootstrap != nil && !bootstrap.Latest {
 		observed.Drill.Backup = lifecycle.Of(live).BootstrapBackup()
 	}
 	if available := meta.FindStatusCondition(live.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {

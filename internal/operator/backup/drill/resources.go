@@ -59,7 +59,7 @@ func Cluster(c resources.Cluster, scheduled time.Time, backup string, volume int
 		metadata.Annotations = ofAgents.Annotations
 	}
 	maps.Copy(metadata.Annotations, ofAgents.Annotations)
-	drill.Spec.PodTemplate.Spec.PriorityClassName = "" // A drill is to displace nobody.
+	drill.Spec.PodTemplate.Spec.PriorityClassName = "" // A drill must not preempt other pods.
 	if affinity := drill.Spec.PodTemplate.Spec.Affinity; affinity != nil && affinity.PodAntiAffinity != nil {
 		admitBesideMembers(c, affinity.PodAntiAffinity)
 	}

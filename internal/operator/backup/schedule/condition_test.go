@@ -21,12 +21,13 @@ func TestCondition_HasTheReasonOfTheAlert(t *testing.T) {
 		backups []Backup
 		want    reporting.Reason
 	}{
-		"blocked":               {[]Backup{run(1, good), run(0, blocked)}, v1alpha1.ReasonBackupBlocked},
-		"a blocked retry":       {[]Backup{run(1, good), run(1, failed), run(0, blocked)}, v1alpha1.ReasonBackupFailed},
-		"two failed runs":       {[]Backup{run(2, good), run(1, failed), run(0, failed)}, v1alpha1.ReasonBackupOverdue},
-		"catching up":           {[]Backup{run(5, good), run(0, Backup{})}, v1alpha1.ReasonBackupStored},
-		"unverified for a day":  {[]Backup{run(1, good), run(0, unverifiable)}, v1alpha1.ReasonBackupNotTried},
-		"unverified for 9 days": {[]Backup{run(9, good), run(1, unverifiable), run(0, Backup{Complete: true})}, v1alpha1.ReasonBackupUnverified},
+		"blocked":              {[]Backup{run(1, good), run(0, blocked)}, v1alpha1.ReasonBackupBlocked},
+		"a blocked retry":      {[]Backup{run(1, good), run(1, failed), run(0, blocked)}, v1alpha1.ReasonBackupFailed},
+		"two failed runs":      {[]Backup{run(2, good), run(1, failed), run(0, failed)}, v1alpha1.ReasonBackupOverdue},
+		"catching up":          {[]Backup{run(5, good), run(0, Backup{})}, v1alpha1.ReasonBackupStored},
+		"unverified for a day": {[]Backup{run(1, good), run(0, unverifiable)}, v1alpha1.ReasonBackupNotTried},
+		"unverified for 9 days": {[]Backup{run(9, good), run(1, unverifiable), run(0, Backup{Complete: true})},
+			v1alpha1.ReasonBackupUnverified},
 		"missing": {
 			[]Backup{run(1, good), run(0, Backup{Complete: true, Missing: true, VerificationFailed: true})},
 			v1alpha1.ReasonDataMissing,

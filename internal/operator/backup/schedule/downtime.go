@@ -16,7 +16,8 @@ type Downtime struct {
 	Returning bool
 }
 
-// FinalName is the name of a final backup that a cluster has requested. It is as long as a [Name], and never equal to one.
+// FinalName is the name of a final backup that a cluster has requested. It is as long as a [Name], and never equal to
+// one.
 func FinalName(cluster string, requested time.Time) string {
 	return fmt.Sprintf("%s-h%d", cluster, requested.Unix())
 }

@@ -86,7 +86,8 @@ func TestPendingChange_LeavesTheClusterIdleUntilTheWindowOpens(t *testing.T) {
 	if d.RestsFor == 0 || !d.WakeAt.Equal(w.Rollout.OpensAt) {
 		t.Fatalf("the cluster is idle for %s, until %s", d.RestsFor, d.WakeAt)
 	}
-	rest := requeue.Rest{LookedAt: d.WakeAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WakeAt, Statuses: o.Etcd.Statuses}
+	rest := requeue.Rest{LookedAt: d.WakeAt.Add(-time.Second), AtMost: d.RestsFor, Until: d.WakeAt,
+		Statuses: o.Etcd.Statuses}
 	rest.Since = rest.LookedAt
 	if !rest.Lasts(rest.LookedAt, o.Etcd.Statuses) || rest.Lasts(d.WakeAt, o.Etcd.Statuses) {
 		t.Error("the cluster must be idle before the window, and not when it opens")

@@ -29,9 +29,10 @@ func (w *Executor) hashes(ctx context.Context, o observe.Observed, members []sta
 		names = append(names, s.Member)
 	}
 	pods := observe.PodsOf(o.Observation, names)
-	said := o.Hashing.ForStep(ctx, strings.Join(ids, " "), pods, revision, func(ctx context.Context) ([]state.DataHash, error) {
-		return w.Etcd.Hashes(ctx, endpoints, revision)
-	})
+	said := o.Hashing.ForStep(ctx, strings.Join(ids, " "), pods, revision,
+		func(ctx context.Context) ([]state.DataHash, error) {
+			return w.Etcd.Hashes(ctx, endpoints, revision)
+		})
 	if said.Err != nil {
 		return nil, 0, &kube.PostponedError{Err: said.Err}
 	}

@@ -22,7 +22,9 @@ func PodsOf(o state.Observation, members []string) ComparedPods {
 
 // evicted returns a member whose pod has been deleted since, or "".
 func (c ComparedPods) evicted(o state.Observation) string {
-	return c.find(o, func(before, now state.Pod) bool { return now.UID != before.UID || (now.Deleting && !before.Deleting) })
+	return c.find(o, func(before, now state.Pod) bool {
+		return now.UID != before.UID || (now.Deleting && !before.Deleting)
+	})
 }
 
 // stopped returns a member whose etcd process has exited since, or "".

@@ -16,7 +16,9 @@ import (
 // hangingMember never answers the first request for hashes, like a pod that has been deleted.
 type hangingMember struct{ hashedData }
 
-func (h *hangingMember) Hashes(ctx context.Context, endpoints []etcd.Endpoint, revision int64) ([]state.DataHash, error) {
+func (h *hangingMember) Hashes(
+	ctx context.Context, endpoints []etcd.Endpoint, revision int64,
+) ([]state.DataHash, error) {
 	hashes, err := h.hashedData.Hashes(ctx, endpoints, revision)
 	if len(h.asked) == 1 {
 		<-ctx.Done()

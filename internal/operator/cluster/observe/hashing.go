@@ -44,7 +44,8 @@ func (h *Hashing) running() bool { return h != nil && h.current.Load() != nil }
 // Begin starts a comparison unless one is running, waits briefly, and reports whether it has ended. The function has to store its result where
 // a later reconcile finds it.
 func (h *Hashing) Begin(ctx context.Context, pods ComparedPods, compare func(context.Context)) (ended bool) {
-	ctx, cancel := context.WithCancelCause(ctx) // The context of a reconcile ends with the operator, not with the reconcile.
+	// The context of a reconcile ends with the operator, not with the reconcile.
+	ctx, cancel := context.WithCancelCause(ctx)
 	if !h.current.CompareAndSwap(nil, &runningComparison{pods: pods, cancel: cancel}) {
 		cancel(nil)
 		return false

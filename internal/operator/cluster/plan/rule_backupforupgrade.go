@@ -20,7 +20,8 @@ func backUpForUpgrade(v *state.View, p *Plan) bool {
 	if c.Status != reporting.Unknown {
 		return false
 	}
-	p.Progress = Progress{Reason: v1alpha1.ReasonBackingUp, Activity: BackingUpForUpgrade, Version: v.Cluster.Spec.Version}
+	p.Progress = Progress{Reason: v1alpha1.ReasonBackingUp, Activity: BackingUpForUpgrade,
+		Version: v.Cluster.Spec.Version}
 	return true
 }
 
@@ -60,7 +61,8 @@ func mayStartMinorChange(v *state.View, wanted string) bool {
 	running := lowest.String()
 	minor := state.MinorOf(running)
 	started := slices.ContainsFunc(v.ClusterMembers, func(m *state.MemberView) bool {
-		return state.MinorOf(m.Workload.Version) != minor || (m.Status.Answered && state.MinorOf(m.Status.Version) != minor)
+		return state.MinorOf(m.Workload.Version) != minor ||
+			(m.Status.Answered && state.MinorOf(m.Status.Version) != minor)
 	})
 	if started || state.MinorOf(wanted) == minor {
 		return false

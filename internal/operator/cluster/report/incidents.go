@@ -34,7 +34,8 @@ func sightings(r state.Report, at time.Time) []sighting {
 		if _, is := incident.TroubleOf(c.Reason); !is || !condition.IsProblem(c) || c.Type == v1alpha1.ConditionAvailable && startsMembers(r, c, at) {
 			continue
 		}
-		if r.Phase == v1alpha1.PhaseHibernated && c.Type != v1alpha1.ConditionDegraded && state.ConditionOf(c.Reason) == "" {
+		if r.Phase == v1alpha1.PhaseHibernated && c.Type != v1alpha1.ConditionDegraded &&
+			state.ConditionOf(c.Reason) == "" {
 			continue // It says how the cluster was before, or what it needs only when it wakes.
 		}
 		// Each member reports its own problems, and why it does not answer says more than that it does not.

@@ -13,7 +13,8 @@ var activityMessages = map[plan.Activity]string{
 	plan.Paused:                  "Paused: nothing will be changed until spec.paused is false",
 	plan.Hibernated:              "Hibernated: spec.size is 0",
 	plan.BackingUpForHibernation: "Taking a backup before hibernation; set spec.backup.suspend to skip it",
-	plan.BackingUpForUpgrade:     "Taking a backup before changing to etcd {version}; set spec.backup.suspend to skip it",
+	plan.BackingUpForUpgrade: "Taking a backup before changing to etcd {version}; " +
+		"set spec.backup.suspend to skip it",
 	plan.StoppedForRestore:       "Stopped for EtcdRestore {name}",
 	plan.AwaitingBootstrapData:   "Waiting for EtcdBackup {name} to be restored",
 	plan.Adopting:                "Adopting objects that have no owner: {count} left, including {name}",

@@ -16,8 +16,8 @@ type Need struct {
 	RequeueAfter, Meanwhile time.Duration
 	// RestsFor is how long the cluster may be idle, see [Rest]. It is 0 if something is left to do.
 	RestsFor time.Duration
-	// Deadline is when the next member on a lost node is due for replacement. WakeAt is when the closed maintenance window
-	// opens, or a failure of backups becomes an incident. Both may be zero.
+	// Deadline is when the next member on a lost node is due for replacement. WakeAt is when the closed maintenance
+	// window opens, or a failure of backups becomes an incident. Both may be zero.
 	Deadline, WakeAt time.Time
 	// AwaitsDeadline reports whether nothing else is wrong or left to do until the deadline.
 	AwaitsDeadline bool

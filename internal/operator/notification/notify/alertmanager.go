@@ -59,7 +59,8 @@ func Alertmanager(s Subject, group []notificationplan.Alert, now time.Time) ([]b
 	message := payload{
 		Version: "4", GroupKey: fmt.Sprintf("{}:{cluster=%q, namespace=%q}", s.Name, s.Namespace), Status: resolved, Receiver: "etcd-operator",
 		GroupLabels:  map[string]string{"namespace": s.Namespace, "cluster": s.Name},
-		CommonLabels: maps.Clone(alerts[0].Labels), CommonAnnotations: maps.Clone(alerts[0].Annotations), ExternalURL: s.page(incident.Trouble{}), Alerts: alerts,
+		CommonLabels: maps.Clone(alerts[0].Labels), CommonAnnotations: maps.Clone(alerts[0].Annotations),
+		ExternalURL: s.allIncidents(), Alerts: alerts,
 	}
 	for _, a := range alerts {
 		if a.Status == firing {
@@ -97,8 +98,9 @@ func (s Subject) alerts(group []notificationplan.Alert, now time.Time) (all []al
 	}
 	labels := map[string]string{"alertname": arrives, "namespace": s.Namespace, "cluster": s.Name, "severity": "none"}
 	return []alert{{
-		Status: resolved, Labels: labels, Annotations: map[string]string{"summary": s.greeting(), "runbook_url": s.page(incident.Trouble{})},
-		StartsAt: now, EndsAt: now, GeneratorURL: s.page(incident.Trouble{}), Fingerprint: fingerprint(labels),
+		Status: resolved, Labels: labels, Annotations: map[string]string{"summary": s.greeting(),
+			"runbook_url": s.allIncidents()},
+		StartsAt: now, EndsAt: now, GeneratorURL: s.allIncidents(), Fingerprint: fingerprint(labels),
 	}}
 }
 
@@ -111,7 +113,8 @@ func (s Subject) alert(from notificationplan.Alert) alert {
 		Labels: map[string]string{
 			"alertname": labels.Reason, "namespace": s.Namespace, "cluster": s.Name, "class": string(labeled.Class), "severity": string(labeled.Severity),
 		},
-		Annotations: map[string]string{"summary": s.heading(i), "description": s.description(i), "runbook_url": s.page(current)},
+		Annotations: map[string]string{"summary": s.heading(i), "description": s.description(i),
+			"runbook_url": s.page(current)},
 	}
 	if labels.Members != "" {
 		a.Labels["members"] = labels.Members

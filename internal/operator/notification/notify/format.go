@@ -25,6 +25,9 @@ type Subject struct {
 
 func (s Subject) String() string { return s.Namespace + "/" + s.Name }
 
+// allIncidents is the link for a message that is not about one incident.
+func (s Subject) allIncidents() string { return s.page(incident.Trouble{}) }
+
 // page is what its messages link to.
 func (s Subject) page(t incident.Trouble) string { return t.Runbook(s.Version) }
 
@@ -36,7 +39,7 @@ func Slack(s Subject, incidents []v1alpha1.Incident) ([]byte, error) {
 		lines = append(lines, "*"+escaped(s.heading(i))+"*", escaped(s.description(i)), s.page(trouble))
 	}
 	if len(incidents) == 0 {
-		lines = []string{escaped(s.greeting()), s.page(incident.Trouble{})}
+		lines = []string{escaped(s.greeting()), s.allIncidents()}
 	}
 	return json.Marshal(map[string]string{"text": strings.Join(lines, "\n")})
 }

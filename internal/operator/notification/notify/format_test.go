@@ -114,7 +114,8 @@ func TestPages(t *testing.T) {
 			t.Errorf("docs/incidents.md has no heading for the class %s", class)
 		}
 	}
-	if page := (Subject{Version: "dev"}).page(incident.Trouble{Class: incident.ClassNode}); !strings.Contains(page, "/blob/main/docs/incidents.md#node") {
+	page := (Subject{Version: "dev"}).page(incident.Trouble{Class: incident.ClassNode})
+	if !strings.Contains(page, "/blob/main/docs/incidents.md#node") {
 		t.Error(page)
 	}
 }

@@ -111,8 +111,9 @@ func markClusters(ctx context.Context, k *cli.Client, found []task.Found) {
 
 // stateOfEarlier returns the state of a cluster that was not found in Kubernetes. err is the result of that request.
 func stateOfEarlier(all []*lineage.Cluster, c *lineage.Cluster, err error) string {
+	continues := func(other *lineage.Cluster) bool { return other.Name == c.Name && other.Continues(c) }
 	switch {
-	case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Name == c.Name && other.Continues(c) }):
+	case slices.ContainsFunc(all, continues):
 		return stateContinued
 	case slices.ContainsFunc(all, func(other *lineage.Cluster) bool { return other.Dismisses(c) }):
 		return stateDismissed

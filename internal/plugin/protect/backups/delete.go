@@ -189,8 +189,8 @@ func (d *deletion) noteExemptions() {
 	for _, target := range d.targets {
 		for _, object := range target.objects {
 			if catalog.ExemptFromRetention(object) {
-				d.notes = append(d.notes, fmt.Sprintf("Warning: this includes etcdbackup/%s, which has the annotation %s",
-					object.Name, v1alpha1.AnnotationKeep))
+				const warning = "Warning: this includes etcdbackup/%s, which has the annotation %s"
+				d.notes = append(d.notes, fmt.Sprintf(warning, object.Name, v1alpha1.AnnotationKeep))
 			}
 		}
 	}

@@ -162,13 +162,15 @@ func TestBackupsDelete_NamesKeptBackupsAndLeavesTheDataToItsOwnAgent(t *testing.
 	scheduled.Labels, scheduled.Finalizers = map[string]string{v1alpha1.LabelScheduledFor: "db"}, []string{"test/hold"}
 	k := clientWithStore(t, content, new([]string), kept, scheduled)
 	command := "backups delete default/db/a --image agent --store " + plugintest.SavedAs(t, "s3: {bucket: b}", false)
-	if output, err := run(t, k, command+" --dry-run"); err != nil || !strings.Contains(output, "includes etcdbackup/kept") {
+	output, err := run(t, k, command+" --dry-run")
+	if err != nil || !strings.Contains(output, "includes etcdbackup/kept") {
 		t.Errorf("%v: %s", err, output)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	progress := firstLine{stop: cancel}
-	if err := deleteObjects(ctx, k, []*v1alpha1.EtcdBackup{scheduled}, &progress); err == nil || !strings.Contains(progress.text, " of 1") {
+	err := deleteObjects(ctx, k, []*v1alpha1.EtcdBackup{scheduled}, &progress)
+	if err == nil || !strings.Contains(progress.text, " of 1") {
 		t.Errorf("the command should show that it waits for a finalizer: %v: %s", err, progress.text)
 	}
 	if err := k.Get(t.Context(), client.ObjectKeyFromObject(scheduled), scheduled); err != nil {

@@ -33,7 +33,8 @@ func deleteObjects(ctx context.Context, k *cli.Client, objects []*v1alpha1.EtcdB
 	}
 	return forEachObject(ctx, objects, progress, "Waiting for the operator", func(object *v1alpha1.EtcdBackup) error {
 		if err := awaitGone(ctx, k, object); err != nil {
-			return fmt.Errorf("waiting for the operator to release EtcdBackup %s: %w", object.Name, cli.OrCause(ctx, err))
+			return fmt.Errorf("waiting for the operator to release EtcdBackup %s: %w", object.Name,
+				cli.OrCause(ctx, err))
 		}
 		return nil
 	})

@@ -218,7 +218,9 @@ func (u *storeUsers) checkOtherNamespaces(ctx context.Context, target deletionTa
 
 // visibleBackups returns the EtcdBackups of a target in all namespaces or, with fewer permissions, in those that it is
 // shared with.
-func (u *storeUsers) visibleBackups(ctx context.Context, target deletionTarget) (all []*v1alpha1.EtcdBackup, err error) {
+func (u *storeUsers) visibleBackups(
+	ctx context.Context, target deletionTarget,
+) (all []*v1alpha1.EtcdBackup, err error) {
 	if u.everywhere != nil {
 		return u.everywhere[target.path], nil
 	}

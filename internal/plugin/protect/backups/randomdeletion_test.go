@@ -35,7 +35,8 @@ func newDeletionTrial(t *testing.T, seed uint64) *deletionTrial {
 	cluster := plugintest.ClusterOf(running.Name, 1)
 	cluster.Namespace, cluster.UID, cluster.Status.ClusterID = running.Namespace, types.UID(running.UID), running.UID
 	cluster.Spec.Backup = &v1alpha1.BackupSpec{
-		Store: v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "b"}}, Continuous: &v1alpha1.ContinuousBackup{},
+		Store:      v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "b"}},
+		Continuous: &v1alpha1.ContinuousBackup{},
 	}
 	k := plugintest.ClientWith(t, cluster)
 	plugintest.ServeAgents(t, k, func(order task.Task, _ io.Reader, out io.Writer) {
@@ -89,7 +90,8 @@ func (d *deletionTrial) listedObjects(result deletionResult, existing map[string
 			}
 		}
 		if i >= 0 && result.Clusters[i].Objects != count {
-			d.Errorf("%s has %d objects, but the dry run counts %d", directory.Path(), count, result.Clusters[i].Objects)
+			d.Errorf("%s has %d objects, but the dry run counts %d", directory.Path(), count,
+				result.Clusters[i].Objects)
 		}
 	}
 	return listed
@@ -116,7 +118,8 @@ func (d *deletionTrial) delete(arguments string) int {
 	latest := d.running.backups[len(d.running.backups)-1]
 	for _, object := range slices.Concat(d.foreign, d.running.objects) {
 		protected := !slices.Contains(d.running.backups, path.Dir(object)) || slices.Contains(d.foreign, object)
-		selected := arguments == path.Dir(object) || (strings.HasPrefix(arguments, "--older") && path.Dir(object) != latest)
+		selected := arguments == path.Dir(object) ||
+			(strings.HasPrefix(arguments, "--older") && path.Dir(object) != latest)
 		if before[object] && !after[object] && (protected || !selected) {
 			guarantee.Violated(d, "%s has deleted %s", arguments, object)
 		}

@@ -64,7 +64,8 @@ func newRandomStore(t *testing.T, seed uint64) *randomStore {
 	for range 12 {
 		d := pick(s, s.directories)
 		directory := pick(s, []string{
-			"", "default", "default/db", "default/db/2026/01", "default/db-2/backups/daily", d.Path(), d.Path() + "/archive",
+			"", "default", "default/db", "default/db/2026/01", "default/db-2/backups/daily", d.Path(),
+			d.Path() + "/archive",
 			d.Path() + "/earlier/x", pick(s, d.backups), pick(s, d.backups) + "/copy",
 		})
 		files := []string{"notes.txt", "snapshot-1.db", "manifest.json.bak", "dump/part/manifest.json"}

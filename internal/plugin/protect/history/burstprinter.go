@@ -37,9 +37,11 @@ func (a Answer) printBursts(to io.Writer, kind task.QueryKind) error {
 			deleted += fmt.Sprintf(" and %d more", count-len(named))
 		}
 		fmt.Fprintf(out, "\nTime:     %s\nDeleted:  %s\n%s\nUndo:     %s\n",
-			burstTime(b), printable.Line([]byte(deleted)), printable.Line([]byte(details)), printable.Line([]byte(b.Undo)))
+			burstTime(b), printable.Line([]byte(deleted)), printable.Line([]byte(details)),
+			printable.Line([]byte(b.Undo)))
 		if len(b.UndoPrefixes) > 0 {
-			fmt.Fprintln(out, "Warning:  that also restores the keys below its --prefix that were deleted later; check with --dry-run")
+			fmt.Fprintln(out, "Warning:  that also restores the keys below its --prefix that were "+
+				"deleted later; check with --dry-run")
 		}
 	}
 	return out.Flush()

@@ -64,7 +64,9 @@ func findStore(file string) (storeDocument, error) {
 				isStore = isStore || field == "store"
 			}
 		}
-		i := slices.IndexFunc(stores, func(other storeDocument) bool { return reflect.DeepEqual(other.store, found.store) })
+		i := slices.IndexFunc(stores, func(other storeDocument) bool {
+			return reflect.DeepEqual(other.store, found.store)
+		})
 		switch {
 		case !isStore:
 		case i < 0:
@@ -75,7 +77,8 @@ func findStore(file string) (storeDocument, error) {
 	}
 	switch len(stores) {
 	case 0:
-		return storeDocument{}, fmt.Errorf("%s contains no store: use the format of an EtcdCluster's spec.backup.store", file)
+		return storeDocument{}, fmt.Errorf("%s contains no store: use the format of an EtcdCluster's spec.backup.store",
+			file)
 	case 1:
 		return stores[0], nil
 	}

@@ -37,7 +37,8 @@ func (p *StoreFlags) AddFlags(command *cobra.Command) {
 func (p *StoreFlags) AddFileFlags(command *cobra.Command) {
 	flags := command.Flags()
 	flags.StringVar(&p.File, "store", "",
-		"YAML file with spec.backup.store, or a manifest with it and spec.backup.agent. Its Secrets must be in the namespace")
+		"YAML file with spec.backup.store, or a manifest with it and spec.backup.agent. Its Secrets must be "+
+			"in the namespace")
 	flags.StringVar(&p.account, "service-account", "", "ServiceAccount that the pod uses to authenticate to the store")
 	flags.StringSliceVar(&p.pullSecrets, "pull-secret", nil, "Image pull Secret for the pod, in addition to the cluster's")
 	flags.DurationVar(&p.Timeout, "timeout", 10*time.Minute, "Maximum time to wait")

@@ -26,7 +26,8 @@ func TestParseTime(t *testing.T) {
 
 func TestParseTime_RefusesTheZeroTime(t *testing.T) {
 	for _, text := range []string{"0001-01-01T00:00:00Z", "0001-01-01", "0001-01-01 01:00:00 +01:00"} {
-		if _, err := ParseTime("older-than", text, time.Now()); err == nil || !strings.Contains(err.Error(), "unset time") {
+		_, err := ParseTime("older-than", text, time.Now())
+		if err == nil || !strings.Contains(err.Error(), "unset time") {
 			t.Errorf("%s: %v", text, err)
 		}
 	}

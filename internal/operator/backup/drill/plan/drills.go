@@ -68,7 +68,8 @@ type Observation struct {
 // Drill is an EtcdCluster that a backup is restored into.
 type Drill struct {
 	Scheduled, Started time.Time
-	// Backup is the EtcdBackup that it restores. It is empty for the continuous archive, which has base backups of its own.
+	// Backup is the EtcdBackup that it restores. It is empty for the continuous archive, which has base backups of its
+	// own.
 	Backup string
 	// Request is the cluster's request at the start of the drill.
 	Request string
@@ -242,8 +243,9 @@ func (o Observation) checkDrill(d *Decision) {
 			d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
 		}
 		run.Keys, run.Revision, run.Seconds = new(seen.Keys), seen.Revision, seconds(took)
-		o.recordEnd(d, seen.Chosen, run, Succeeded, fmt.Sprintf("Restored %s into a temporary cluster in %s, and verified %s at revision %d",
-			seen.source(), took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
+		o.recordEnd(d, seen.Chosen, run, Succeeded,
+			fmt.Sprintf("Restored %s into a temporary cluster in %s, and verified %s at revision %d",
+				seen.source(), took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
 		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore %s: %s", seen.source(), seen.Message))
@@ -251,12 +253,13 @@ func (o Observation) checkDrill(d *Decision) {
 	case seen.Terminating:
 		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("EtcdCluster %s was deleted before the drill finished", o.Name))
 	case age > o.timeout():
-		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore %s within %s: %s",
+		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Timed out: %s was not restored within %s: %s",
 			seen.source(), o.timeout(), cmp.Or(seen.Message, "its EtcdRestore reported no status")))
 		d.End = true
 	default:
 		if !known {
-			d.addEvent(false, v1alpha1.ReasonDrillBegun, fmt.Sprintf("Started a drill: restoring %s into EtcdCluster %s", seen.source(), o.Name))
+			d.addEvent(false, v1alpha1.ReasonDrillBegun,
+				fmt.Sprintf("Started a drill: restoring %s into EtcdCluster %s", seen.source(), o.Name))
 		}
 		*recordOf(&d.Status, seen.Chosen) = &run
 		d.RequeueAfter = min(running, o.timeout()-age+soon)

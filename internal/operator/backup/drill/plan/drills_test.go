@@ -114,7 +114,7 @@ func TestDrillOutcomes(t *testing.T) {
 		"all is there, at once": {[]func(*Observation){restored}, Succeeded, "in 2m0s", true, v1alpha1.ReasonDrillSucceeded},
 		"it does not serve":     {[]func(*Observation){restored, func(o *Observation) { o.Drill.Available = false }, last(Running)}, Running, "", false, ""},
 		"it cannot be restored": {[]func(*Observation){drill(func(d *Drill) { d.Failed, d.Message = true, "it is damaged" }), last(Running)}, Failed, "it is damaged", true, v1alpha1.ReasonDrillFailed},
-		"it takes too long":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:59") }}, Failed, "within 4h0m0s: Restoring the volumes", true, v1alpha1.ReasonDrillFailed},
+		"it takes too long":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:59") }}, Failed, "was not restored within 4h0m0s: Restoring the volumes", true, v1alpha1.ReasonDrillFailed},
 		"no operator ran":       {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started, o.WatchedSince = at("2026-03-02 01:00"), at("2026-03-02 11:59") }}, Running, "", false, ""},
 		"much takes longer":     {[]func(*Observation){drill(func(*Drill) {}), last(Running), func(o *Observation) { o.Drill.Started, o.Size = at("2026-03-02 07:59"), 1<<30 }}, Running, "", false, ""},
 		"all is there, late":    {[]func(*Observation){restored, last(Running), func(o *Observation) { o.Drill.Started = at("2026-03-02 07:00") }}, Succeeded, "in 4h2m0s", true, v1alpha1.ReasonDrillSucceeded},
