@@ -33,8 +33,6 @@ import (
 
 var owner = snapshot.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba-2fa1-11d2-883f-0016d3cca427"}
 
-var ownerInTask = task.Cluster{Namespace: owner.Namespace, Name: owner.Name, UID: owner.UID}
-
 // etcd starts a member that is alone in its cluster.
 func etcd(t *testing.T) (*clientv3.Client, string) {
 	t.Helper()

@@ -35,7 +35,7 @@ func TestAnArchiverWhoseStoreLosesChanges(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			of := task.Task{Cluster: ownerInTask, Archive: &task.Archiving{KeepFor: time.Hour}}
+			of := task.Task{Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}, Archive: &task.Archiving{KeepFor: time.Hour}}
 			put := func(kind, object string) {
 				if err := s.Put(t.Context(), path.Join(cluster(of).Folder(), "archive/20300101T000000.000000000Z", kind, object), strings.NewReader("")); err != nil {
 					t.Fatal(err)
@@ -82,7 +82,7 @@ func (a *away) Get(context.Context, string, int64) (io.ReadCloser, error) {
 // An archiver does not list its store all the time while that fails: it may do so since it is asked for too much.
 func TestAnArchiverWhoseStoreCannotBeListed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		of := task.Task{Cluster: ownerInTask, Archive: &task.Archiving{KeepFor: time.Hour}}
+		of := task.Task{Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}, Archive: &task.Archiving{KeepFor: time.Hour}}
 		s := &away{}
 		r := archiver{task: of, store: s, follow: &archive.Archiver{}, gaps: &gapFinder{}, metrics: newArchiverMetrics(of, nil)}
 		r.metrics.begun <- struct{}{}
@@ -106,7 +106,7 @@ func TestAnArchiverWhoseStoreKeepsObjects(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	of := task.Task{Cluster: ownerInTask, Archive: &task.Archiving{KeepFor: time.Hour}}
+	of := task.Task{Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"}, Archive: &task.Archiving{KeepFor: time.Hour}}
 	for _, ago := range []time.Duration{48 * time.Hour, 0} {
 		at := time.Now().Add(-ago)
 		history := at.UTC().Format("20060102T150405.000000000Z")

@@ -69,7 +69,7 @@ func TestWhyThereIsNoConnection(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err := agent.Agent{Root: root}.Do(t.Context(), task.Task{
-				Kind: task.Backup, Name: "import", Cluster: ownerInTask,
+				Kind: task.Backup, Name: "import", Cluster: task.Cluster{Namespace: "default", Name: "demo", UID: "1b4e28ba"},
 				Store: task.Store{Folder: new("")}, Source: &task.Source{URLs: []string{c.url}, TLS: c.trust != nil},
 			})
 			if err == nil || !strings.Contains(err.Error(), c.want) || !strings.Contains(err.Error(), c.url) {

@@ -1,10 +1,14 @@
 package agent
 
 import (
+	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -58,4 +62,30 @@ func TestDeleteNamed_ChecksAllPathsFirst(t *testing.T) {
 			}
 		})
 	}
+}
+
+// slowDeletions is a store in which each deletion takes 1.2 seconds.
+type slowDeletions struct{ listing }
+
+func (slowDeletions) Delete(context.Context, string) error {
+	time.Sleep(1200 * time.Millisecond)
+	return nil
+}
+
+func TestDeleteNamed_DeletesInParallelAndPrintsProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var store slowDeletions
+		paths := map[string]bool{}
+		for i := range 2 * objectstore.ParallelRequests {
+			backup := fmt.Sprintf("%s%03d", listedPath, i)
+			paths[backup] = true
+			store.objects = append(store.objects, objectstore.Object{Name: backup + "/manifest.json"})
+		}
+		var output strings.Builder
+		err := Agent{Output: &output}.deleteNamed(t.Context(), store, task.BackupDeletion{Paths: paths})
+		const want = "progress: Deleting backups: 0 of 64\nprogress: Deleting backups: 32 of 64\n"
+		if err != nil || output.String() != want {
+			t.Errorf("got %q, want %q: %v", &output, want, err)
+		}
+	})
 }

@@ -181,10 +181,13 @@ func TestQuery_LeadsFromDeletedKeysToTheirRestore(t *testing.T) {
 	err := past.Sources{Live: client, Cluster: owner, Scratch: t.TempDir()}.SendDeletions(t.Context(), task.Query{Selector: appKeys}, func(reply task.Reply) {
 		if b := reply.Burst; b != nil {
 			got = append(got, fmt.Sprint(b.Missing, b.UndoPrefixes, " ", b.Undo))
+		} else if _, all, is := strings.Cut(reply.Note, "before the first deletion, run: "); is {
+			got = append(got, all)
 		}
 	})
 	const command = "kubectl etcd restore demo --namespace default %s --revision %d --wait"
 	want := []string{
+		fmt.Sprintf(command, "--prefix /app/", routine),
 		fmt.Sprintf("1 [] "+command, "--key /app/a", routine),
 		fmt.Sprintf("2 [] "+command, "--key /app/b --key /app/c", routine+1),
 		fmt.Sprintf("101 [/app/many/] "+command, "--prefix /app/many/", last),

@@ -53,16 +53,18 @@ func TestAgent_ListsAndDeletesAClusterInEachStore(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			names := []string{"a/manifest.json", "a/snapshot-1", "earlier/timeline-000001.json", "undo/1/plan"}
+			const directory = "ns/db/1b4e28ba-2fa1-11d2-883f-0016d3cca427/"
+			const data, foreign = "a/snapshot-AAAAAAAAAAAAAAAAAAAAAAAAAA", directory + "a/snapshot-1"
+			names := []string{"a/manifest.json", data, "earlier/timeline-000001.json", "key-restores/1/plan"}
 			for i := 1; i <= 50; i++ {
 				names = append(names, fmt.Sprintf("archive/20260301T000000.000000000Z/segments/%020d-%020[1]d-20260301T000000.000000000Z", i))
 			}
 			for _, name := range names {
-				put(t, s, "ns/db/uid/"+name, "12345")
+				put(t, s, directory+name, "12345")
 			}
-			put(t, s, "ns/db/uid-2/a/snapshot-1", "stays")
+			put(t, s, foreign, "stays")
 
-			_, err = a.Do(t.Context(), task.Task{Kind: task.List, Store: described, Name: "ns/db/uid/", ListSpecs: true})
+			_, err = a.Do(t.Context(), task.Task{Kind: task.List, Store: described, Name: directory, ListSpecs: true})
 			lines := strings.Split(strings.TrimSpace(output.String()), "\n")
 			var found task.Found
 			if err != nil || json.Unmarshal([]byte(lines[len(lines)-2]), &found) != nil || found.Cluster.Totals != (task.Totals{Objects: 54, Size: 270, ArchiveSize: 250}) {
@@ -78,12 +80,9 @@ func TestAgent_ListsAndDeletesAClusterInEachStore(t *testing.T) {
 				t.Errorf("a cluster that has written since the listing was deleted: %v", err)
 			}
 			for range 2 {
-				if err := remove(*found.Cluster); err != nil || !slices.Equal(list(t, s, ""), []string{"ns/db/uid-2/a/snapshot-1"}) {
+				if err := remove(*found.Cluster); err != nil || !slices.Equal(list(t, s, ""), []string{foreign}) {
 					t.Fatalf("the store has %v: %v", list(t, s, ""), err)
 				}
-			}
-			if !strings.Contains(output.String(), "Deleting ns/db/uid: 0 of 54 objects") {
-				t.Errorf("no progress was reported: %s", &output)
 			}
 		})
 	}

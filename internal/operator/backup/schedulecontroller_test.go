@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	backupctrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup"
@@ -163,11 +162,7 @@ func TestSchedule_ReportsARefusedBackupUntilItExists(t *testing.T) {
 	s := controllertest.NewSituation(t, cluster)
 	s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
 	unlimited := s.Frame.Writer.Client
-	s.Frame.Writer.Client = interceptor.NewClient(unlimited.(client.WithWatch), interceptor.Funcs{
-		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
-			return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("exceeded quota"))
-		},
-	})
+	s.Frame.Writer.Client = exhaustedQuota{unlimited}
 	for _, writes := range []bool{true, false} {
 		_, err := s.Reconcile()
 		said := s.Condition("BackedUp")
@@ -185,4 +180,11 @@ func TestSchedule_ReportsARefusedBackupUntilItExists(t *testing.T) {
 	if said := s.Condition("BackedUp"); !strings.HasPrefix(said, "Unknown BackupPending") {
 		t.Errorf("it says %q", said)
 	}
+}
+
+// exhaustedQuota refuses all new objects.
+type exhaustedQuota struct{ client.Client }
+
+func (exhaustedQuota) Create(context.Context, client.Object, ...client.CreateOption) error {
+	return apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("exceeded quota"))
 }

@@ -55,7 +55,10 @@ func (v *View) waits(requested operation.Operation, windowClosed bool) reporting
 func (v *View) isUrgent(requested operation.Operation) bool {
 	restarts := requested == operation.RollingUpdate || requested == operation.Upgrade || requested == operation.Downgrade
 	mixedTokens := v.Rollout.MixedTokenKeys || v.Auth.Tokens.CurrentAccepted && v.Auth.Tokens.EarlierAccepted
-	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || restarts && (v.isBetweenMinors() || mixedTokens)
+	// The backup before a change of the minor version is a part of it. Otherwise it could use up every window.
+	backup, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForUpgrade)
+	started := backup.Status == reporting.Unknown || v.isBetweenMinors()
+	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || restarts && (started || mixedTokens)
 }
 
 // VersionChange returns the operation that brings a member from one version to another.

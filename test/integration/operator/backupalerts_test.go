@@ -14,8 +14,6 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/yaml"
-
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 )
 
 // alertRule is a rule of the operator's chart.
@@ -29,10 +27,7 @@ type alertRule struct {
 
 func (s *scene) alertRule(name string) alertRule {
 	s.Helper()
-	helm, err := repository.Program("helm")
-	if err != nil {
-		s.Fatal(err)
-	}
+	helm := filepath.Join(root, "build", "bin", "helm")
 	output, err := exec.CommandContext(s.Context(), helm, "template", filepath.Join(root, "charts", "etcd-operator"),
 		"--show-only", "templates/prometheusrule.yaml", "--set", "metrics.prometheusRule.enabled=true").Output()
 	var object struct {

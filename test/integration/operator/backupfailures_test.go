@@ -38,7 +38,7 @@ type backupFailure struct {
 
 func backupFailures() []backupFailure {
 	archive := func(_ *failingBackups, spec *v1alpha1.BackupSpec) {
-		spec.Continuous = &v1alpha1.ContinuousBackup{FlushInterval: &metav1.Duration{Duration: time.Second}}
+		spec.Continuous = &v1alpha1.ContinuousBackup{FlushInterval: metav1.Duration{Duration: time.Second}}
 	}
 	schedule := func(_ *failingBackups, spec *v1alpha1.BackupSpec) { spec.Schedule = "@yearly" }
 	secondary := func(f *failingBackups, spec *v1alpha1.BackupSpec) {
@@ -133,6 +133,7 @@ type failingBackups struct {
 	settings backupSettings
 	gateway  *storetest.Gateway
 	proxy    *storetest.Proxy
+	changes  int32
 
 	mutex sync.Mutex
 	// heard has the alerts that the webhook has received, without the test notification.
@@ -198,8 +199,9 @@ func newFailingBackups(t *testing.T, failure backupFailure) *failingBackups {
 // advance moves the operator's clock, and wakes all controllers of the cluster.
 func (f *failingBackups) advance(by time.Duration) {
 	f.clock.jump(by)
+	f.changes++
 	f.change(func(spec *v1alpha1.EtcdClusterSpec) {
-		spec.Backup.TimeZone = map[string]string{"": "UTC"}[spec.Backup.TimeZone]
+		spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 100 + f.changes}
 	})
 }
 
@@ -284,7 +286,7 @@ func (f *failingBackups) damage(name string) *v1alpha1.EtcdBackup {
 	if err != nil || len(files) != 1 {
 		f.Fatalf("the snapshots of %s are %v: %v", name, files, err)
 	}
-	err := os.WriteFile(files[0], bytes.Repeat([]byte{0}, int(backup.Status.StoredSize.Value())), 0o600)
+	err = os.WriteFile(files[0], bytes.Repeat([]byte{0}, int(backup.Status.StoredSize.Value())), 0o600)
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package past
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,6 +13,8 @@ import (
 )
 
 const (
+	// maxDeletions is how many deletions are listed.
+	maxDeletions = 1000
 	// namedKeys is how many keys of a deletion are listed.
 	namedKeys = 5
 	// maxRestoredKeys and maxRestoredKeyLength are the limits of spec.keys.names in an EtcdRestore.
@@ -30,14 +33,11 @@ type keyDeletion struct {
 	others []string
 }
 
-// SendDeletions sends each revision that has deleted selected keys, with the command that restores them.
+// SendDeletions sends the latest revisions that have deleted selected keys, each with the command that restores them.
 func (s Sources) SendDeletions(ctx context.Context, query task.Query, send Send) error {
-	var current *keyDeletion
-	flush := func() {
-		if current != nil {
-			send(task.Reply{Burst: current.summarize(kubectl.Cluster(s.Cluster.Namespace, s.Cluster.Name))})
-		}
-	}
+	var latest []*keyDeletion
+	var first int64
+	count := 0
 	err := s.SendHistory(ctx, query, func(reply task.Reply) {
 		c := reply.Change
 		if c == nil {
@@ -46,17 +46,36 @@ func (s Sources) SendDeletions(ctx context.Context, query task.Query, send Send)
 		if c == nil || c.Kind != task.Remove {
 			return
 		}
-		if current == nil || c.Revision != current.FirstRevision {
-			flush()
-			current = &keyDeletion{common: map[string]string{}, Burst: task.Burst{
-				Time: cmp.Or(c.Time, c.After), Estimated: c.Time.IsZero(), FirstRevision: c.Revision,
-				LastRevision: c.Revision,
-			}}
+		if count == 0 || c.Revision != latest[len(latest)-1].FirstRevision {
+			next := &keyDeletion{common: map[string]string{}}
+			next.Time, next.Estimated = cmp.Or(c.Time, c.After), c.Time.IsZero()
+			next.FirstRevision, next.LastRevision = c.Revision, c.Revision
+			latest = append(latest[max(0, len(latest)+1-maxDeletions):], next)
+			first = cmp.Or(first, c.Revision)
+			count++
 		}
-		current.add(string(c.Key), query.Selector.Prefixes)
+		latest[len(latest)-1].add(string(c.Key), query.Selector.Prefixes)
 	})
-	flush()
+	commands := kubectl.Cluster(s.Cluster.Namespace, s.Cluster.Name)
+	if count > maxDeletions {
+		send(task.Reply{Note: fmt.Sprintf("Warning: only the latest %d of %d deletions are listed; "+
+			"select fewer keys or a shorter period", maxDeletions, count)})
+	}
+	if count > 1 {
+		all := commands.RestoreKeys(escaped(query.Selector.Keys), escaped(query.Selector.Prefixes), first-1)
+		send(task.Reply{Note: "To restore every missing key as it was before the first deletion, run: " + all})
+	}
+	for _, deletion := range latest {
+		send(task.Reply{Burst: deletion.summarize(commands)})
+	}
 	return err
+}
+
+func escaped(keys []string) (texts []string) {
+	for _, key := range keys {
+		texts = append(texts, task.EscapeKey(key))
+	}
+	return texts
 }
 
 func (d *keyDeletion) add(key string, selected []string) {
@@ -90,9 +109,7 @@ func (d *keyDeletion) summarize(commands kubectl.ClusterCommands) *task.Burst {
 		d.Undo = commands.RestoreKeys(d.keys, nil, d.FirstRevision-1)
 		return &d.Burst
 	}
-	for _, prefix := range slices.Sorted(maps.Values(d.common)) {
-		d.UndoPrefixes = append(d.UndoPrefixes, task.EscapeKey(prefix))
-	}
+	d.UndoPrefixes = escaped(slices.Sorted(maps.Values(d.common)))
 	d.Undo = commands.RestoreKeys(d.others, d.UndoPrefixes, d.FirstRevision-1)
 	return &d.Burst
 }

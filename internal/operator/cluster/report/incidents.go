@@ -164,7 +164,9 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 
 // see notes a sighting.
 func see(i *v1alpha1.Incident, s sighting, at time.Time) {
-	if state.ConditionOf(s.Reason) != "" && (i.Reason != s.Reason || !state.Lasts(*i)) {
+	// Reasons with one alert are one cause. A crashing copier alternates between two of them.
+	before, _ := incident.TroubleOf(i.Reason)
+	if now, _ := incident.TroubleOf(s.Reason); now.Alert != "" && (now.Alert != before.Alert || !state.Lasts(*i)) {
 		i.Reason, i.Message = s.Reason, reporting.FirstLine(s.Message, state.LongestIncident)
 	}
 	if !state.Lasts(*i) {

@@ -136,7 +136,8 @@ func (d *deletion) run(ctx context.Context, out, progress io.Writer) error {
 	if err := d.remove(ctx, progress); err != nil && len(d.clusters) > 0 {
 		return fmt.Errorf("%w\nA part of the data may still be in the store: run the command again", err)
 	} else if err != nil {
-		return fmt.Errorf("%w\nThese backups may still be in the store: %s", err, strings.Join(paths, " "))
+		return fmt.Errorf("%w\nThe operator does not retry this. These backups may still be in the store: %s",
+			err, strings.Join(paths, " "))
 	}
 	return d.report(ctx, out, "Deleted", "")
 }

@@ -72,6 +72,10 @@ func forEachObject(
 // backup, as it still does for a user who may not patch EtcdBackups.
 func deleteObject(ctx context.Context, k *cli.Client, object *v1alpha1.EtcdBackup) error {
 	if b := (catalog.Backup{EtcdBackup: object}); b.IsStored() && !b.Keep() && b.DeletionTimestamp == nil {
+		// A backup whose deletion is refused has to keep its policy.
+		if err := k.Delete(ctx, object, client.DryRunAll, client.Preconditions{UID: &object.UID}); err != nil {
+			return err
+		}
 		retained := object.DeepCopy()
 		retained.Spec.DeletionPolicy = v1alpha1.BackupRetain
 		if err := k.Patch(ctx, retained, client.MergeFrom(object)); err != nil && !apierrors.IsForbidden(err) {
