@@ -468,7 +468,7 @@ func TestArchivePrunesNothingOfALostCluster(t *testing.T) {
 // leave puts a snapshot of some age into the store that no manifest refers to, and is its name.
 func (a *archiver) leave(t *testing.T, name string, age time.Duration) string {
 	t.Helper()
-	object := path.Join(owner.Folder(), name, "snapshot-1")
+	object := path.Join(owner.Folder(), name, "snapshot-AAAAAAAAAAAAAAAAAAAAAAAAAA")
 	if err := a.store.Put(t.Context(), object, strings.NewReader("unfinished")); err != nil {
 		t.Fatal(err)
 	}

@@ -50,12 +50,12 @@ func checkNotSuperseded(ctx context.Context, s objectstore.Store, t task.Task, e
 
 // clustersNamedAs describes all clusters in the store that have the namespace and name of one.
 func clustersNamedAs(ctx context.Context, s objectstore.Store, c task.Cluster) ([]*lineage.Cluster, error) {
-	prefix := path.Join(c.Namespace, c.Name) + "/"
-	objects, err := s.List(ctx, prefix)
+	listed, err := listJoined(ctx, s, path.Join(c.Namespace, c.Name)+"/", &storeProgress{})
 	if err != nil {
 		return nil, err
 	}
-	found, err := listing{Store: s, prefix: prefix, objects: objects, forRecovery: true}.describe(ctx, true)
+	listed.forRecovery = true
+	found, err := listed.describe(ctx, true)
 	return lineage.Clusters(found), err
 }
 

@@ -18,6 +18,12 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
+const (
+	snapshotOne   = "snapshot-AAAAAAAAAAAAAAAAAAAAAAAAAA"
+	snapshotTwo   = "snapshot-BBBBBBBBBBBBBBBBBBBBBBBBBB"
+	snapshotThree = "snapshot-CCCCCCCCCCCCCCCCCCCCCCCCCC"
+)
+
 // A list has all backups of a store, also those that cannot be used. It tells them from the remains of failed tries, and from backups that are
 // still being made.
 func TestListStore(t *testing.T) {
@@ -42,10 +48,10 @@ func TestListStore(t *testing.T) {
 		}
 		return path
 	}
-	killed, second := leave("killed", "snapshot-1"), leave("a", "snapshot-2")
-	leave("damaged", "snapshot-3")
+	killed, second := leave("killed", snapshotOne), leave("a", snapshotTwo)
+	leave("damaged", snapshotThree)
 	leave("killed", "something-else")
-	if err := os.WriteFile(place("killed", "snapshot-just-now"), nil, 0o600); err != nil {
+	if err := os.WriteFile(place("killed", snapshotThree), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if err := os.WriteFile(filepath.Join(folder, "manifest.json"), []byte("somebody else's"), 0o600); err != nil {
@@ -118,7 +124,8 @@ func (w withheld) Get(ctx context.Context, name string, offset int64) (io.ReadCl
 // After a disaster, somebody looks for the newest backup. That a rule has moved the oldest to cold storage must not keep them from finding it.
 func TestListBesideWhatCannotBeRead(t *testing.T) {
 	on, folder := volume(t)
-	for _, name := range []string{"old/manifest.json", "old/snapshot-1", "old/snapshot-2", "new/manifest.json"} {
+	for _, name := range []string{"old/manifest.json", "old/" + snapshotOne, "old/" + snapshotTwo,
+		"new/manifest.json"} {
 		if err := on.Put(t.Context(), path.Join(owner.Folder(), name), strings.NewReader("{}")); err != nil {
 			t.Fatal(err)
 		}
@@ -148,7 +155,7 @@ func TestListBesideWhatCannotBeRead(t *testing.T) {
 func TestUnfinishedBesideManyBackups(t *testing.T) {
 	s, folder := volume(t)
 	for n := range 100 {
-		for _, name := range []string{"manifest.json", "snapshot-1"} {
+		for _, name := range []string{"manifest.json", snapshotOne} {
 			name = path.Join(owner.Folder(), fmt.Sprint("b", n), name)
 			if err := s.Put(t.Context(), name, strings.NewReader("{}")); err != nil {
 				t.Fatal(err)
@@ -207,8 +214,9 @@ func TestRemoveUnfinished(t *testing.T) {
 			age(old.Stored.Object, aged)
 			stays := []string{
 				old.Stored.Object, prefix + "old/manifest.json", last.Stored.Object, prefix + "new/manifest.json",
-				put(prefix+"being-made/snapshot-1", 23*time.Hour), put(prefix+"unusable/manifest.json", aged), put(prefix+"unusable/snapshot-1", aged),
-				put("default/demo/another/killed/snapshot-1", aged), put(prefix+"archive/x/segments/1", aged),
+				put(prefix+"being-made/"+snapshotOne, 23*time.Hour), put(prefix+"unusable/manifest.json", aged),
+				put(prefix+"unusable/"+snapshotOne, aged),
+				put("default/demo/another/killed/"+snapshotOne, aged), put(prefix+"archive/x/segments/1", aged),
 			}
 			gone, want := []string{}, []int{3, 0}
 			if kind == "volume" {
@@ -231,9 +239,9 @@ func TestRemoveUnfinished(t *testing.T) {
 					}
 				}()
 			}
-			put(prefix+"old/snapshot-of-an-earlier-try", aged)
-			put(prefix+"base-1234567890123456789/snapshot-1", aged)
-			put(prefix+"killed/snapshot-1", 25*time.Hour)
+			put(prefix+"old/"+snapshotTwo, aged)
+			put(prefix+"base-1234567890123456789/"+snapshotOne, aged)
+			put(prefix+"killed/"+snapshotOne, 25*time.Hour)
 			for _, want := range want {
 				if removed, err := snapshot.RemoveUnfinished(t.Context(), s, owner, now); err != nil || removed != want {
 					t.Errorf("%d are removed, want %d: %v", removed, want, err)
@@ -268,7 +276,7 @@ func TestRemoveUnfinished(t *testing.T) {
 // Objects that the store was told to keep stay, and a store that fails says so.
 func TestRetainedObjectsStay(t *testing.T) {
 	s, folder := volume(t)
-	for _, name := range []string{"a/snapshot-1", "b/snapshot-1", "c/snapshot-1"} {
+	for _, name := range []string{"a/" + snapshotOne, "b/" + snapshotOne, "c/" + snapshotOne} {
 		name = owner.Folder() + "/" + name
 		if err := s.Put(t.Context(), name, strings.NewReader("")); err != nil {
 			t.Fatal(err)
@@ -284,8 +292,8 @@ func TestRetainedObjectsStay(t *testing.T) {
 		t.Errorf("retained: %d of %d, %v", removed, refusing.asked, err)
 	}
 	// One that is kept does not keep the others.
-	keeping := keeping{s, "snapshot-1"}
-	for _, name := range []string{"d/manifest.json", "d/snapshot-1", "d/snapshot-2"} {
+	keeping := keeping{s, snapshotOne}
+	for _, name := range []string{"d/manifest.json", "d/" + snapshotOne, "d/" + snapshotTwo} {
 		if err := s.Put(t.Context(), owner.Folder()+"/"+name, strings.NewReader("")); err != nil {
 			t.Fatal(err)
 		}

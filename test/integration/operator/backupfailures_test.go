@@ -63,7 +63,7 @@ func backupFailures() []backupFailure {
 	}
 	return []backupFailure{
 		{
-			"wrong credentials", v1alpha1.ReasonArchiverNotReady, "credentialsSecret",
+			"wrong credentials", v1alpha1.ReasonArchiverNotReady, "access is denied",
 			archive, wrong(storeSecret, "secret-access-key", "wrong"), rightSecrets,
 		},
 		{"missing bucket", v1alpha1.ReasonBackupFailed, "s3.bucket", schedule, bucket("typo"),
@@ -77,8 +77,8 @@ func backupFailures() []backupFailure {
 			schedule, (*failingBackups).verifyDamagedBackup, func(f *failingBackups) { f.advance(61 * time.Minute) },
 		},
 		{
-			"stopped archive", v1alpha1.ReasonArchiverNotReady, "Storage",
-			archive, answer(storetest.Fault{Status: http.StatusInsufficientStorage, Code: "StorageFull"}),
+			"stopped archive", v1alpha1.ReasonArchiverNotReady, "no space left",
+			archive, answer(storetest.Fault{Status: http.StatusInsufficientStorage, Message: "no space left"}),
 			answer(storetest.Fault{}),
 		},
 		{
@@ -196,9 +196,14 @@ func newFailingBackups(t *testing.T, failure backupFailure) *failingBackups {
 	return f
 }
 
-// advance moves the operator's clock, and wakes all controllers of the cluster.
+// advance moves the operator's clock, and wakes the controllers for incidents and notifications.
 func (f *failingBackups) advance(by time.Duration) {
 	f.clock.jump(by)
+	f.annotate("test/woken", time.Now().String())
+}
+
+// touchSpec wakes the controllers that would notice a changed Secret only minutes later.
+func (f *failingBackups) touchSpec() {
 	f.changes++
 	f.change(func(spec *v1alpha1.EtcdClusterSpec) {
 		spec.Backup.Retention = &v1alpha1.BackupRetention{KeepLast: 100 + f.changes}
@@ -221,7 +226,7 @@ func (f *failingBackups) awaitCondition(what string, holds func(reporting.Condit
 
 func (f *failingBackups) start() {
 	f.inject(f)
-	f.advance(0)
+	f.touchSpec()
 	f.awaitCondition("it fails", func(c reporting.Condition) bool {
 		return c.Reason == f.reason && strings.Contains(c.Message, f.cause)
 	})
@@ -229,7 +234,7 @@ func (f *failingBackups) start() {
 
 func (f *failingBackups) end() {
 	f.repair(f)
-	f.advance(0)
+	f.touchSpec()
 	f.awaitCondition("it works again", func(c reporting.Condition) bool { return c.Status == reporting.True })
 }
 
@@ -243,7 +248,7 @@ func (f *failingBackups) expectReports() {
 		return f.expectAlert(f.rule, `ALERTS{alertstate="firing"}`, f.trouble.Delay+2*time.Minute, 1)
 	})
 	status := f.kubectlEtcd("status", "demo")
-	if statusRow(status, "Problems") != f.reason || !strings.HasSuffix(statusRow(status, "Runbook"), runbook) {
+	if !strings.Contains(statusRow(status, "Problems"), f.reason) || !strings.Contains(status, "/docs/"+runbook+"\n") {
 		f.Errorf("the status does not name %s and %s:\n%s", f.reason, runbook, status)
 	}
 	f.advance(f.trouble.Delay)

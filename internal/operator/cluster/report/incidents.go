@@ -77,7 +77,7 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.In
 			if len(all) > 0 {
 				number = all[0].Number + 1
 			}
-			message := reporting.FirstLine(s.Message, state.LongestIncident)
+			message := incidentMessage(s)
 			all, n = slices.Insert(all, 0, v1alpha1.Incident{Number: number, Reason: s.Reason, Message: message, StartedAt: reporting.TimeTo(at), Times: 1}), 0
 		}
 		see(&all[n], s, at)
@@ -107,6 +107,16 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.In
 		all = slices.Delete(all, last, last+1)
 	}
 	return all
+}
+
+// incidentMessage shortens the message of a sighting. The error of a store has its cause at the end, after long paths.
+func incidentMessage(s sighting) string {
+	const start = 80
+	line, _, _ := strings.Cut(s.Message, "\n")
+	if state.ConditionOf(s.Reason) == "" || len(line) <= state.LongestIncident {
+		return reporting.FirstLine(line, state.LongestIncident)
+	}
+	return reporting.FirstLine(line, start) + strings.ToValidUTF8(line[len(line)-state.LongestIncident+start:], "")
 }
 
 // findIncident finds the incident that a sighting belongs to: the newest one of the same thing; or a lost quorum that was seen as well, which
@@ -167,7 +177,7 @@ func see(i *v1alpha1.Incident, s sighting, at time.Time) {
 	// Reasons with one alert are one cause. A crashing copier alternates between two of them.
 	before, _ := incident.TroubleOf(i.Reason)
 	if now, _ := incident.TroubleOf(s.Reason); now.Alert != "" && (now.Alert != before.Alert || !state.Lasts(*i)) {
-		i.Reason, i.Message = s.Reason, reporting.FirstLine(s.Message, state.LongestIncident)
+		i.Reason, i.Message = s.Reason, incidentMessage(s)
 	}
 	if !state.Lasts(*i) {
 		i.EndedAt, i.ReturnedAt, i.Times = nil, reporting.TimeTo(at), i.Times+1
