@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -71,10 +70,13 @@ var _ = Describe("A cluster under policies for pods and PDBs", Label("backup"), 
 		store := k.StartObjectStore(resource.MustParse("256Mi"))
 		enforce(k, "pods", podPolicy)
 		enforce(k, "budgets", budgetPolicy)
-		Eventually(func() string {
-			output, _ := k.TryShell("kubectl run unlabeled --image none --dry-run=server --namespace " + k.Namespace)
-			return output
-		}, patience).Should(ContainSubstring("refused by the policy for pods"))
+		unlabeled := &corev1.Pod{}
+		Expect(k.Get(context.Background(), client.ObjectKey{Namespace: k.Namespace, Name: "store"},
+			unlabeled)).To(Succeed())
+		unlabeled.Name, unlabeled.ResourceVersion = "unlabeled", ""
+		Eventually(func() error {
+			return k.Create(context.Background(), unlabeled.DeepCopy(), client.DryRunAll)
+		}, patience).Should(MatchError(ContainSubstring("refused by the policy for pods")))
 
 		labels := map[string]v1alpha1.LabelValue{"team": "shop"}
 		annotations := map[string]v1alpha1.AnnotationValue{"linkerd.io/inject": "disabled"}
@@ -105,7 +107,7 @@ var _ = Describe("A cluster under policies for pods and PDBs", Label("backup"), 
 			}
 		}
 		run("shell demo -- put /app/a 1", "backup demo --name first --wait", "shell demo -- del /app/a")
-		awaitArchived(k, store, time.Now().Add(time.Second))
+		k.WaitCondition("demo", "Archived", v1alpha1.ReasonArchiverFollows, patience)
 		path := k.WaitBackup("first", "Complete", "Stored", patience).Status.Path
 		run(
 			"status demo", "plan demo", "logs demo", "report demo --file DIRECTORY/report.tar.gz", "usage demo",

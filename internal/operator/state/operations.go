@@ -55,10 +55,21 @@ func (v *View) waits(requested operation.Operation, windowClosed bool) reporting
 func (v *View) isUrgent(requested operation.Operation) bool {
 	restarts := requested == operation.RollingUpdate || requested == operation.Upgrade || requested == operation.Downgrade
 	mixedTokens := v.Rollout.MixedTokenKeys || v.Auth.Tokens.CurrentAccepted && v.Auth.Tokens.EarlierAccepted
-	// The backup before a change of the minor version is a part of it. Otherwise it could use up every window.
-	backup, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForUpgrade)
-	started := backup.Status == reporting.Unknown || v.isBetweenMinors()
+	started := v.isBetweenMinors() || v.followsUpgradeBackup()
 	return v.Rollout.Immediate || v.ClusterID == "" || v.Migrating() || restarts && (started || mixedTokens)
+}
+
+// followsUpgradeBackup reports whether a change of the minor version is between the start of its backup and its first
+// restart. It continues if the window closes, because the backup could otherwise use up every window.
+func (v *View) followsUpgradeBackup() bool {
+	backup, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionBackedUpForUpgrade)
+	wanted := MinorOf(v.Cluster.Spec.Version)
+	prepared := func(m *MemberView) bool {
+		return m.Serves && MinorOf(m.Workload.Version) == wanted && MinorOf(m.Status.Version) != wanted &&
+			m.Pod.MemberHash != m.Workload.MemberHash
+	}
+	return v.FinalBackup.Wanted && (backup.Status == reporting.Unknown ||
+		slices.ContainsFunc(v.ClusterMembers, prepared))
 }
 
 // VersionChange returns the operation that brings a member from one version to another.

@@ -174,9 +174,9 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 
 // see notes a sighting.
 func see(i *v1alpha1.Incident, s sighting, at time.Time) {
-	// Reasons with one alert are one cause. A crashing copier alternates between two of them.
-	before, _ := incident.TroubleOf(i.Reason)
-	if now, _ := incident.TroubleOf(s.Reason); now.Alert != "" && (now.Alert != before.Alert || !state.Lasts(*i)) {
+	// A failing copier is Copying after each restart, which is no other cause.
+	changed := i.Reason != s.Reason && s.Reason != v1alpha1.ReasonCopying
+	if state.ConditionOf(s.Reason) != "" && (changed || !state.Lasts(*i)) {
 		i.Reason, i.Message = s.Reason, incidentMessage(s)
 	}
 	if !state.Lasts(*i) {
