@@ -115,7 +115,7 @@ func (b storeBench) rclone(arguments, directory string) time.Duration {
 	}
 	s3 := b.store.Bucket("many").S3
 	endpoint := strings.Replace(string(s3.Endpoint), ".svc:", ".svc.cluster.local:", 1)
-	command := live.HostCommand(b.T.TempDir(), "rclone", append(strings.Fields(arguments),
+	command := live.HostCommand(b.T.TempDir(), append(strings.Fields("rclone "+arguments),
 		":s3:"+s3.Bucket+"/"+directory, "--no-check-certificate", "--s3-provider", "Other", "--s3-endpoint", endpoint,
 		"--s3-region", s3.Region, "--s3-access-key-id", string(login.Data["access-key-id"]),
 		"--s3-secret-access-key", string(login.Data["secret-access-key"]))...)
