@@ -55,10 +55,11 @@ func TestDefaults(t *testing.T) {
 			requireSpec(t, stored, defaults)
 		})
 	}
-	t.Run("an hourly schedule keeps backups for a week", func(t *testing.T) {
+	// A stored default would be merged into a retention that is added later.
+	t.Run("the default retention of backups is not stored", func(t *testing.T) {
 		stored := object(t, newName(), backed(`schedule: "@hourly"`))
 		err := create(t, stored)
-		if kept, _, _ := unstructured.NestedMap(stored.Object, "spec", "backup", "retention"); err != nil || kept["keepLast"] != int64(7) || kept["keepDaily"] != int64(7) {
+		if kept, found, _ := unstructured.NestedMap(stored.Object, "spec", "backup", "retention"); err != nil || found {
 			t.Errorf("the retention is %v: %v", kept, err)
 		}
 	})
@@ -518,7 +519,8 @@ func TestEveryFieldIsUsed(t *testing.T) {
 		spec.PodTemplate.Spec, spec.Services.Client, spec.Security, spec.Security.TLS, spec.Security.TLS.Client, spec.Security.TLS.Peer, spec.Security.TLS.Certificates, spec.Security.Auth, spec.Security.Auth.Tokens, spec.Security.Auth.Users[0],
 		spec.Security.Auth.Roles[0], spec.Security.NetworkPolicy, *spec.Security.NetworkPolicy.Clients[0].PodSelector,
 		spec.Security.NetworkPolicy.Clients[0].PodSelector.MatchExpressions[0], *spec.Security.NetworkPolicy.Clients[1].IPBlock,
-		*spec.Backup, spec.Backup.Store, *spec.Backup.Store.S3, *spec.Backup.Encryption, *spec.Backup.Agent, spec.Backup.Verification, spec.Backup.Retention,
+		*spec.Backup, spec.Backup.Store, *spec.Backup.Store.S3, *spec.Backup.Encryption, *spec.Backup.Agent,
+		spec.Backup.Verification, *spec.Backup.Retention,
 		*spec.Backup.Continuous, *spec.Notifications, spec.Maintenance, spec.Maintenance.Compaction, *spec.Maintenance.Defragmentation, *spec.Maintenance.Defragmentation.Window,
 	} {
 		value := reflect.ValueOf(part)
