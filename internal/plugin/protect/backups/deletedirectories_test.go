@@ -169,7 +169,7 @@ func TestBackupsDelete_NamesKeptBackupsAndLeavesTheDataToItsOwnAgent(t *testing.
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	progress := firstLine{stop: cancel}
-	err := deleteObjects(ctx, k, []*v1alpha1.EtcdBackup{scheduled}, &progress)
+	err = deleteObjects(ctx, k, []*v1alpha1.EtcdBackup{scheduled}, &progress)
 	if err == nil || !strings.Contains(progress.text, " of 1") {
 		t.Errorf("the command should show that it waits for a finalizer: %v: %s", err, progress.text)
 	}
