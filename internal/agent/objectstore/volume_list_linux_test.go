@@ -41,7 +41,7 @@ func TestVolumeList_SkipsOnlyDirectoriesThatAreNotOurs(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			defer func() { _ = os.Chmod(unreadable, 0o700) }() //nolint:gosec // It is a directory.
+			defer func() { _ = os.Chmod(unreadable, 0o700) }()
 			dropCapabilities(t)
 
 			objects, err := volume.List(t.Context(), c.prefix)

@@ -20,7 +20,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	operatorkube "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
@@ -113,7 +112,9 @@ func openAsRoot(ctx context.Context, k *cli.Client, cluster *v1alpha1.EtcdCluste
 	if err != nil {
 		return nil, err
 	}
-	job := sessionJob(cluster, member, ids)
+	agent := commandAgent(cluster, "etcdctl-"+strings.ToLower(rand.Text()[:8]))
+	agent.IDs = ids
+	job := sessionJob(cluster, member, agent)
 	// The operator may have members pull their image from another registry than the spec says. That is the one that nodes reach.
 	for i := range pods {
 		for _, container := range pods[i].Spec.Containers {
@@ -159,12 +160,10 @@ func commandAgent(cluster *v1alpha1.EtcdCluster, job string) jobs.Agent {
 }
 
 // sessionJob is a pod that does nothing but wait, until etcdctl is run in it. All that is secret it gets from Secrets by name.
-func sessionJob(cluster *v1alpha1.EtcdCluster, member string, ids resources.PodIDs) *batchv1.Job {
+func sessionJob(cluster *v1alpha1.EtcdCluster, member string, agent jobs.Agent) *batchv1.Job {
 	built := naming.Of(cluster)
 	endpoints := endpointsOf(cluster, member)
 	root := built.RootPassword()
-	agent := commandAgent(cluster, "etcdctl-"+strings.ToLower(rand.Text()[:8]))
-	agent.IDs = ids
 	// It idles, waiting for input. If its login timed out on a busy member, the container would end and kill the user's
 	// command.
 	container := agent.Container("etcdctl", built.Image(), etcdctlProgram, "watch", "--interactive",

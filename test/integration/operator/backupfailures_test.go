@@ -3,7 +3,6 @@
 package operator
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -291,7 +290,7 @@ func (f *failingBackups) damage(name string) *v1alpha1.EtcdBackup {
 	if err != nil || len(files) != 1 {
 		f.Fatalf("the snapshots of %s are %v: %v", name, files, err)
 	}
-	err = os.WriteFile(files[0], bytes.Repeat([]byte{0}, int(backup.Status.StoredSize.Value())), 0o600)
+	err = os.WriteFile(files[0], make([]byte, backup.Status.StoredSize.Value()), 0o600)
 	if err != nil {
 		f.Fatal(err)
 	}

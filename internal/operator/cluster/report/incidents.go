@@ -166,6 +166,11 @@ func isOf(i v1alpha1.Incident, s sighting, at time.Time) bool {
 	case saysItself(i.Reason) || saysItself(s.Reason):
 		return false
 	}
+	return continuesAcrossRestart(i, s)
+}
+
+// continuesAcrossRestart reports whether a member's incident continues with another reason, as after a restart.
+func continuesAcrossRestart(i v1alpha1.Incident, s sighting) bool {
 	// A resolved incident reopens without its own reason only if that reason comes and goes with restarts.
 	recurs := state.Lasts(i) || i.Reason == v1alpha1.ReasonCrashLooping || i.Reason == v1alpha1.ReasonDiskFull || i.Reason == v1alpha1.ReasonNodeGone
 	unexplained := state.IsStartupReason(i.Reason) && (state.Lasts(i) || i.Reason != v1alpha1.ReasonVolumePending)
