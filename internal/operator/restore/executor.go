@@ -37,6 +37,14 @@ func (w *Executor) Do(ctx context.Context, o Observed, actions []restoreplan.Act
 }
 
 func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan.Action) error {
+	if _, stops := action.(restoreplan.StopCluster); stops {
+		// This precedes the check of the EtcdRestore, so that a late step still conflicts.
+		current, err := w.currentCluster(ctx, o.Target.Cluster.EtcdCluster)
+		if err != nil {
+			return err
+		}
+		o.Target.Cluster.EtcdCluster = current
+	}
 	if changesCluster(action) {
 		if err := w.checkNotChanged(ctx, o); err != nil {
 			return err

@@ -1,0 +1,43 @@
+package restore_test
+
+import (
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
+)
+
+func TestStopCluster_IgnoresOnlyANewDiagnosis(t *testing.T) {
+	for name, c := range map[string]struct {
+		member v1alpha1.MemberStatus
+		stops  bool
+	}{
+		"the member has crashed again": {v1alpha1.MemberStatus{Name: "demo-0", Message: "exited", Restarts: 1}, true},
+		"the member has recovered":     {v1alpha1.MemberStatus{Name: "demo-0", Healthy: true}, false},
+		"the member has more data":     {v1alpha1.MemberStatus{Name: "demo-0", Revision: 9}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := executortest.NewServer(t, executortest.ARestore())
+			cluster := &v1alpha1.EtcdCluster{}
+			report := func(member v1alpha1.MemberStatus) {
+				s.Read(t, "demo", cluster)
+				cluster.Status.Members = []v1alpha1.MemberStatus{member}
+				if err := s.Update(t.Context(), cluster); err != nil {
+					t.Fatal(err)
+				}
+			}
+			report(v1alpha1.MemberStatus{Name: "demo-0"})
+			observed := s.ObserveRestore(t)
+			report(c.member)
+			err := s.Restore(observed, restoreplan.StopCluster{})
+			s.Read(t, "demo", cluster)
+			stopped := cluster.Annotations[v1alpha1.AnnotationRestore] == "undo"
+			if stopped != c.stops || apierrors.IsConflict(err) == c.stops {
+				t.Errorf("stopped: %t, error: %v", stopped, err)
+			}
+		})
+	}
+}
