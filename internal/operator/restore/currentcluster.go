@@ -18,6 +18,10 @@ func (w *Executor) currentCluster(ctx context.Context, observed *v1alpha1.EtcdCl
 	if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(observed), live); err != nil {
 		return nil, err
 	}
+	live, err := AsRestored(live)
+	if err != nil {
+		return nil, err
+	}
 	if equality.Semantic.DeepEqual(withoutDiagnosis(live), withoutDiagnosis(observed)) {
 		return live, nil
 	}

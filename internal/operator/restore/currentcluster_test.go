@@ -6,6 +6,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
@@ -39,5 +40,34 @@ func TestStopCluster_IgnoresOnlyANewDiagnosis(t *testing.T) {
 				t.Errorf("stopped: %t, error: %v", stopped, err)
 			}
 		})
+	}
+}
+
+func TestStopCluster_IgnoresANewDiagnosisWhileTheSpecIsPinned(t *testing.T) {
+	s := executortest.NewServer(t, executortest.ARestore())
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	must(s.Restore(s.ObserveRestore(t), restoreplan.StopCluster{}))
+	must(s.Restore(s.ObserveRestore(t), restoreplan.ResumeCluster{ClusterID: "c2", KeepPinned: true}))
+	cluster := &v1alpha1.EtcdCluster{}
+	s.Read(t, "demo", cluster)
+	cluster.Spec.Version = "3.7.5"
+	must(s.Update(t.Context(), cluster))
+
+	observed := s.ObserveRestore(t)
+	pinned, err := restore.AsRestored(observed.Target.Cluster.EtcdCluster)
+	must(err)
+	observed.Target.Cluster.EtcdCluster = pinned
+	cluster.Status.Incidents = []v1alpha1.Incident{{Reason: v1alpha1.ReasonCrashLooping}}
+	must(s.Update(t.Context(), cluster))
+
+	must(s.Restore(observed, restoreplan.StopCluster{}))
+	s.Read(t, "demo", cluster)
+	if cluster.Annotations[v1alpha1.AnnotationRestore] != "undo" || cluster.Spec.Version != "3.7.5" {
+		t.Errorf("the annotations are %v, and the version is %s", cluster.Annotations, cluster.Spec.Version)
 	}
 }
