@@ -37,18 +37,9 @@ func (w *Executor) Do(ctx context.Context, o Observed, actions []restoreplan.Act
 }
 
 func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan.Action) error {
-	if _, stops := action.(restoreplan.StopCluster); stops {
-		// This precedes the check of the EtcdRestore, so that a late step still conflicts.
-		current, err := w.currentCluster(ctx, o.Target.Cluster.EtcdCluster)
-		if err != nil {
-			return err
-		}
-		o.Target.Cluster.EtcdCluster = current
-	}
-	if changesCluster(action) {
-		if err := w.checkNotChanged(ctx, o); err != nil {
-			return err
-		}
+	o, err := w.prepare(ctx, o, action)
+	if err != nil {
+		return err
 	}
 	switch step := action.(type) {
 	case restoreplan.AddFinalizer:
@@ -90,6 +81,22 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 		return jobs.Abandon(ctx, w.Writer, o.Agents[step.AgentKey])
 	}
 	return fmt.Errorf("unknown action %T", action)
+}
+
+// prepare returns the observation that an action is carried out on, or an error if the action is outdated.
+func (w *Executor) prepare(ctx context.Context, o Observed, action restoreplan.Action) (Observed, error) {
+	if _, stops := action.(restoreplan.StopCluster); stops {
+		// This precedes the check of the EtcdRestore, so that a late step still conflicts.
+		current, err := w.currentCluster(ctx, o.Target.Cluster.EtcdCluster)
+		if err != nil {
+			return o, err
+		}
+		o.Target.Cluster.EtcdCluster = current
+	}
+	if changesCluster(action) {
+		return o, w.checkNotChanged(ctx, o)
+	}
+	return o, nil
 }
 
 // changesCluster is whether a step changes the cluster or its volumes. One that comes late, as that of an operator which was paused right before
