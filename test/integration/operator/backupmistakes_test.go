@@ -170,7 +170,9 @@ func (s *scene) s3Server() *storetest.Gateway {
 		for _, address := range nodes.Items[i].Status.Addresses {
 			if address.Type == corev1.NodeInternalIP {
 				server := storetest.StartOn(s.T, address.Address)
-				if err := server.Admin(s.T).MakeBucket(s.Context(), "etcd-copies", minio.MakeBucketOptions{}); err != nil {
+				err := server.Admin(s.T).MakeBucket(s.Context(), "etcd-copies", minio.MakeBucketOptions{})
+				// The client repeats a request that failed, although it may have created the bucket.
+				if err != nil && minio.ToErrorResponse(err).Code != "BucketAlreadyOwnedByYou" {
 					s.Fatal(err)
 				}
 				return server

@@ -17,6 +17,10 @@ import (
 // keysRecheck is when a restore of keys looks again at what no event reports, such as a missing Secret.
 const keysRecheck = 10 * time.Second
 
+// cleanUpDelay is when the Jobs of a finished restore are deleted. Its status write triggers no reconcile, and the Jobs
+// may not change again.
+const cleanUpDelay = time.Millisecond
+
 // progressInterval is the time between two updates of the progress. Each write of the status triggers a reconcile,
 // which would otherwise find a new count to write.
 const progressInterval = 3 * time.Second
@@ -88,6 +92,8 @@ func Decide(o Observation) Decision {
 	}
 	if !d.Report.Phase.Finished() {
 		d.RequeueAfter = cmp.Or(d.RequeueAfter, keysRecheck)
+	} else if d.Report.Phase != o.Recorded.Phase {
+		d.RequeueAfter = cleanUpDelay
 	}
 	ready := d.Report.Condition()
 	if d.Report.Phase == v1alpha1.RestorePhaseRolledBack {

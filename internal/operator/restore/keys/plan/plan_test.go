@@ -132,3 +132,19 @@ func TestOvertakenRestore_EndsWithoutARollback(t *testing.T) {
 		t.Error("the undo Job stays")
 	}
 }
+
+func TestFinishedRestore_DeletesItsJobWithoutAnEvent(t *testing.T) {
+	o := plan.Observation{
+		Recorded:  restoreplan.Report{Phase: v1alpha1.RestorePhaseWriting, ClusterID: "c1"},
+		Restore:   reporting.Job{Exists: true, Ended: true, Failed: true},
+		ClusterID: "c2",
+	}
+	last := plan.Decide(o)
+	if !last.Report.Phase.Finished() || last.RequeueAfter == 0 {
+		t.Fatalf("the phase is %s, and the next reconcile is after %s", last.Report.Phase, last.RequeueAfter)
+	}
+	o.Recorded = last.Report
+	if d := plan.Decide(o); d.Restore != plan.DeleteJob || d.RequeueAfter != 0 {
+		t.Errorf("the step is %d, and the next reconcile is after %s", d.Restore, d.RequeueAfter)
+	}
+}
