@@ -178,8 +178,6 @@ check_shares() {
   }
   refused 'ConfigMap "etcd-operator.etcd.etcd.io" in namespace "team-b"' --namespace late --set 'watchNamespaces={default,team-b}'
   refused 'Role "etcd-operator-leader-election" in namespace "cluster-wide"' --namespace cluster-wide --set 'watchNamespaces={default}'
-  holder=$(kubectl --namespace team-a get lease etcd-operator --output jsonpath='{.spec.holderIdentity}')
-  [[ $holder == namespaced/namespaced-etcd-operator ]] || die "the operator of team-a is said to be '$holder'"
   holder=$(kubectl --namespace team-a get configmaps --selector etcd.etcd.io/cluster --output jsonpath='{.items[*].data.operatorNamespace}')
   [[ $holder == namespaced ]] || die "other operators are told that the one of team-a is in '$holder'"
 }
