@@ -14,10 +14,10 @@ import (
 var source []byte
 
 type list struct {
-	Latest []string `json:"latest"`
+	Latest []*semver.Version `json:"latest"`
 	Faults []struct {
-		Text    string   `json:"text"`
-		FixedIn []string `json:"fixedIn"`
+		Text    string            `json:"text"`
+		FixedIn []*semver.Version `json:"fixedIn"`
 	} `json:"faults"`
 }
 
@@ -29,7 +29,12 @@ var known = func() (l list) {
 }()
 
 // Latest returns the newest known patch of each minor version.
-func Latest() []string { return known.Latest }
+func Latest() (patches []string) {
+	for _, patch := range known.Latest {
+		patches = append(patches, patch.String())
+	}
+	return patches
+}
 
 // Faults returns the known faults of a version, the most serious first, and the patch to use instead.
 func Faults(version string) (faults []string, use string) {
@@ -65,15 +70,15 @@ func SafeDefragmentPatch(version string) string {
 
 // laterPatch returns the candidate that is a later patch of the same minor version. It ignores a suffix, with which
 // distributions mark their builds.
-func laterPatch(candidates []string, version string) string {
+func laterPatch(candidates []*semver.Version, version string) string {
 	version, _, _ = strings.Cut(version, "-")
 	runs, err := semver.StrictNewVersion(version)
 	if err != nil {
 		return ""
 	}
-	for _, candidate := range candidates {
-		if c := semver.MustParse(candidate); c.Major() == runs.Major() && c.Minor() == runs.Minor() && c.Patch() > runs.Patch() {
-			return candidate
+	for _, c := range candidates {
+		if c.Major() == runs.Major() && c.Minor() == runs.Minor() && c.Patch() > runs.Patch() {
+			return c.String()
 		}
 	}
 	return ""

@@ -21,10 +21,32 @@ type explorer struct {
 	paths     map[world]edge
 	queue     []world
 	converged map[world]bool
+	verdicts  map[world]verdict
 	// violations has a path for each invariant that is broken. taken counts the steps by name, and reached the worlds by their Migrated reason.
 	violations map[string]string
 	taken      map[string]int
 	reached    map[reporting.Reason]int
+}
+
+// verdict is a decision in the terms of the model.
+type verdict struct {
+	status  record
+	actions []state.Action
+}
+
+// verdictOf decides once for all worlds that differ only in what the operator cannot observe.
+func (e *explorer) verdictOf(w *world) verdict {
+	view := *w
+	view.late = step{}
+	view.faults = 0
+	view.edits = 0
+	known, found := e.verdicts[view]
+	if !found {
+		decided := e.decide(e.observe(&view))
+		known = verdict{status: recordOf(decided.Report), actions: decided.Actions}
+		e.verdicts[view] = known
+	}
+	return known
 }
 
 type edge struct {
@@ -34,6 +56,7 @@ type edge struct {
 
 func (e *explorer) explore(limit int) (complete bool) {
 	start := e.start()
+	e.verdicts = map[world]verdict{}
 	e.paths, e.queue, e.converged = map[world]edge{start: {}}, []world{start}, map[world]bool{}
 	e.violations, e.taken, e.reached = map[string]string{}, map[string]int{}, map[reporting.Reason]int{}
 	for len(e.queue) > 0 && len(e.paths) < limit && (len(e.violations) == 0 || e.expected != "" && e.violations[e.expected] == "") {
@@ -94,10 +117,10 @@ func (e *explorer) each(w *world, events []event, cost uint8) {
 
 // reconcile runs the operator once. interrupted is called with each world that a fault of the operator could leave instead.
 func (e *explorer) reconcile(w *world, interrupted func(next world, how string)) (next world, inModel bool) {
-	decided := e.decide(e.observe(w))
+	decided := e.verdictOf(w)
 	next = *w
-	next.status = recordOf(decided.Report)
-	for _, action := range decided.Actions {
+	next.status = decided.status
+	for _, action := range decided.actions {
 		taken := stepOf(action)
 		if taken.slot == slots {
 			return next, false
