@@ -18,6 +18,8 @@ concurrency:
 env:
   # The newest patch that the runner has.
   GO: 1.26.x
+  # It installs Argo CD, Helm 3, MinIO, SeaweedFS, rclone and other Kubernetes versions for the tests.
+  MICROMAMBA: 2.9.0-0
   # Where hack/build.sh keeps what it has built.
   ETCD_OPERATOR_CACHE: ${{ github.workspace }}/.cache/programs
 
@@ -107,6 +109,12 @@ jobs:
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
           go-version: ${{ matrix.go }}
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with:
+          micromamba-version: ${{ env.MICROMAMBA }}
+          init-shell: none
+      - name: Alertmanager, for the notification tests
+        run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus-alertmanager
       - run: make test-unit
         env:
           GOTESTFLAGS: -race
@@ -140,10 +148,14 @@ jobs:
           restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with:
+          micromamba-version: ${{ env.MICROMAMBA }}
+          init-shell: none
       - name: Tests and chart, as root because they create network namespaces
         run: >-
           sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
-          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make coverage verify-chart
+          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make coverage test-validation verify-chart
       - name: Let the runner save what root has cached
         run: sudo chown -R "$USER" .cache/programs ~/.cache/go-build ~/go/pkg/mod
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -174,10 +186,14 @@ jobs:
             ~/go/pkg/mod
           key: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
           restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with:
+          micromamba-version: ${{ env.MICROMAMBA }}
+          init-shell: none
       - name: Tests, as root because they create network namespaces
         run: >-
           sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
-          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make test-e2e
+          CI=true TEST_SET=gate GOFLAGS=-buildvcs=false make test-e2e test-e2e-conda-forge
       - name: Let the runner save what root has cached
         run: sudo chown -R "$USER" .cache/programs ~/.cache/go-build ~/go/pkg/mod
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -207,6 +223,10 @@ jobs:
           restore-keys: ${{ github.job }}-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with:
+          micromamba-version: ${{ env.MICROMAMBA }}
+          init-shell: none
       - name: Tests, as root because they create network namespaces
         run: >-
           sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"

@@ -14,6 +14,7 @@ permissions:
 
 env:
   GO: 1.26.x
+  MICROMAMBA: 2.9.0-0
   ETCD_OPERATOR_CACHE: ${{ github.workspace }}/.cache/programs
   TEST_SEED: ${{ inputs.seed }}
 
@@ -59,15 +60,18 @@ jobs:
           key: rest-${{ runner.os }}-${{ steps.go.outputs.go-version }}-${{ hashFiles('hack/build.sh', 'go.sum', 'hack/**/go.mod', 'hack/**/go.sum') }}
           restore-keys: rest-${{ runner.os }}-${{ steps.go.outputs.go-version }}-
       - name: Prometheus, Alertmanager and strace, for the monitoring tests
-        if: startsWith(matrix.shard, 'integration')
         run: sudo apt-get update -q && sudo apt-get install -q --yes --no-install-recommends prometheus prometheus-alertmanager strace
+      - uses: mamba-org/setup-micromamba@f457c30a868e4760d3a6fcea5f25dc655b8edf39 # v3.2.1
+        with:
+          micromamba-version: ${{ env.MICROMAMBA }}
+          init-shell: none
       - name: Tests, as root because they create network namespaces
         env:
           TARGET: ${{ matrix.target }}
           SHARD: ${{ matrix.shard }}
         run: >-
           sudo env "PATH=$PATH" "GOCACHE=$(go env GOCACHE)" "GOMODCACHE=$(go env GOMODCACHE)" "ETCD_OPERATOR_CACHE=$ETCD_OPERATOR_CACHE"
-          "TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}" GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
+          "TEST_SEED=${TEST_SEED:-$((RANDOM * 32768 + RANDOM))}" CI=true GOFLAGS=-buildvcs=false make "$TARGET" "SHARD=$SHARD"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
