@@ -37,19 +37,19 @@ local-down: ## Remove the local Kubernetes, also after an unclean stop.
 ##@ Test
 
 .PHONY: test
-test: ## Run every test that needs neither root nor a cluster.
-	@TEST_SET=$${TEST_SET:-short} hack/test.sh unit definitions sim
+test: ## Run the quick tests, which need neither root nor a cluster.
+	@TEST_SET=$${TEST_SET:-short} hack/test.sh unit sim
 
 .PHONY: test-rest
 test-rest: ## Run the tests that .ci/run leaves out, which test/rest.txt lists (needs root).
 	@TEST_SET=rest hack/test.sh integration validation e2e sim
 
 .PHONY: test-all
-test-all: ## Run these, the integration and end-to-end tests, and check the coverage (needs root).
+test-all: ## Run the tests of both sets, and check the coverage (needs root).
 	@hack/test.sh unit definitions integration validation coverage e2e sim
 
 .PHONY: test-unit
-test-unit: ## Run the unit tests. Unchanged packages are skipped.
+test-unit: ## Run all unit tests, with every etcd version and object store. Unchanged packages are skipped.
 	@hack/test.sh unit
 
 .PHONY: test-sim

@@ -17,7 +17,9 @@ for kind in unit integration; do
   compgen -G "$data/$kind/cov*" >/dev/null || die "there is no coverage of the $kind tests in $data/$kind; run: make coverage"
 done
 
-go tool covdata textfmt -i="$data/unit,$data/integration" -o "$data/all.out"
+inputs=$data/unit,$data/integration
+[[ ! -d $data/skipped ]] || inputs+=,$data/skipped
+go tool covdata textfmt -i="$inputs" -o "$data/all.out"
 grep -Ev '/(zz_generated[^/]*\.go|cmd/[^/]+/main\.go):' "$data/all.out" >"$profile"
 
 # A line of the profile is: file.go:from,to statements count

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Selects the tests of TEST_SET by test/rest.txt: "rest" is the tests that it lists, and "gate" is all others. "short" is the gate with a
-# shallow simulator. Without TEST_SET, all tests run. This file is sourced after lib.sh.
+# Selects the tests of TEST_SET by test/rest.txt: "rest" is the tests that it lists, and "gate" is all others. "short" is the gate with
+# go test -short. Without TEST_SET, all tests run. This file is sourced after lib.sh.
 
 case ${TEST_SET:-} in
   "" | short | gate | rest) ;;

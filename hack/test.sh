@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs kinds of tests one after the other, then says what they took and how many tests passed:
 #
-#   hack/test.sh [unit] [sim] [integration] [validation] [e2e] [definitions] [coverage]
+#   hack/test.sh [unit] [skipped] [sim] [integration] [validation] [e2e] [definitions] [coverage]
 #
+# "skipped" runs the unit tests that the last make test has skipped, in whole or in part.
 # "validation" repeats the validation tests, which are part of "integration", with the API servers of older versions.
 # "coverage" checks the merged coverage of the last unit and integration tests that collected it: those of the same run, or of one
 # with COVERAGE=1. One kind failing does not keep the others from running. GOTESTFLAGS are added to every `go test`, e.g. GOTESTFLAGS=-race;
@@ -19,6 +20,7 @@ read -r -a flags <<<"${GOTESTFLAGS:-}"
 # The race detector needs cgo. Third-party binaries are still built without it.
 cgo=$CGO_ENABLED
 [[ " ${flags[*]} " != *" -race "* ]] || cgo=1
+skipped=build/skipped.txt
 measured=./api/...,./internal/...,./cmd/...
 
 # go_test KIND PACKAGES ARGUMENT...: plain `go test` output on the screen, events for the summary in build/test. A failed test runs
@@ -29,7 +31,7 @@ go_test() {
   local kind=$1 packages=$2 selected
   shift 2
   mapfile -t selected < <(set_flag "$kind")
-  [[ $kind != sim || ${TEST_SET:-} != short ]] || selected+=(-short)
+  [[ ${TEST_SET:-} != short ]] || selected+=(-short)
   CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind${variant:+-$variant}.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
     -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
@@ -46,13 +48,6 @@ covered() {
     # What was executed is enough to know; to count how often costs the integration tests a good part of the processors.
     go_test "$@" -cover -covermode set -coverpkg "$measured" -args -test.gocoverdir="$data"
   fi
-}
-
-# other_stores installs object stores of other makers where there is micromamba. Tests that need them are skipped elsewhere.
-other_stores() {
-  [[ -d build/stores/bin ]] || ! command -v micromamba >/dev/null ||
-    micromamba create --yes --quiet --prefix "$root/build/stores" --channel conda-forge minio-server seaweedfs rclone >/dev/null ||
-    say "minio, seaweedfs and rclone could not be installed: backups are not tried with them"
 }
 
 # build_azurite installs the Azure emulator where there is npm. Its tests are skipped elsewhere.
@@ -88,30 +83,73 @@ test_older_api_servers() {
   return $failed
 }
 
-run() {
-  local packages
+# unit_packages prints the packages of the unit tests. The first six take longest: at the end, one of them would run alone.
+unit_packages() {
+  printf './internal/%s\n' operator/etcd operator/cluster/observe agent/mirror agent/archive agent/snapshot agent
+  packages_with_tests . | grep -Ev '^\./test/sim(/|$)'
+}
+
+# Many unit tests wait for a real etcd most of the time, so more of them run at once than there are CPUs.
+unit_flags=(-p 5 -parallel 3)
+
+# test_unit runs the unit tests. In the short set, it records each test that test/fixture/skip leaves out, with its package.
+test_unit() {
+  rm -rf "$skipped" build/coverage/skipped
+  covered unit "$(unit_packages)" "${unit_flags[@]}" || return 1
+  [[ ${TEST_SET:-} == short ]] || return 0
+  sed -nE 's#.*"Package":"([^"]+)","Test":"([^"/]+).*skipped with -short.*#\1 \2#p' build/test/unit.jsonl | sort -u >"$skipped"
+}
+
+test_skipped() {
+  covered skipped "$(cut -d' ' -f1 "$skipped" | uniq)" "${unit_flags[@]}" -run "^($(cut -d' ' -f2 "$skipped" | paste -sd'|'))$"
+}
+
+# build_short builds what the short set needs beyond the quickstart, and compiles its tests.
+build_short() {
+  [[ -e $bin/helm && -e $bin/kubectl ]] || hack/build.sh local:helm,kubectl || return 1
+  hack/build.sh etcd/3.6 versitygw || return 1
+  [[ $coverage == no && ${#flags[@]} == 0 ]] || return 0 # With other flags, go test would compile them again.
+  echo "==> compiling the tests"
+  packages_with_tests . | GOMAXPROCS=1 GOGC=off GOMEMLIMIT=800MiB xargs go list -p $(($(nproc) + 1)) -export -test >/dev/null
+}
+
+# build KIND: builds and installs the tools of a kind. The scripts of the other kinds do that themselves.
+build() {
   case $1 in
-    unit)
-      other_stores
-      packages=$(packages_with_tests . | grep -Ev '^\./test/sim(/|$)') && build_azurite && hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator &&
-        # The first six take longest. Last in the order of their names, one of them would run on while nothing else is left.
-        covered unit "./internal/operator/etcd ./internal/operator/cluster/observe ./internal/agent/mirror ./internal/agent/archive ./internal/agent/snapshot ./internal/agent
-          $packages" \
-          -p 5 -parallel 3 # Many wait for a real etcd most of the time: two packages at once, as many as there are processors, take two thirds longer.
+    unit | skipped)
+      [[ ${TEST_SET:-} != short ]] || {
+        build_short
+        return
+      }
+      install_from_conda_forge stores minio-server seaweedfs rclone && build_azurite &&
+        hack/build.sh local:helm,kubectl etcd/3.5 etcd/3.6 etcd/3.7 versitygw fake-gcs-server validator
       ;;
-    sim) go_test sim ./test/sim/... ;;
     integration)
-      install_from_conda_forge helm3 kubernetes-helm=3
-      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin operator && test_other_modules &&
-        covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
+      install_from_conda_forge helm3 kubernetes-helm=3 &&
+        hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux mixin versitygw operator
       ;;
     validation)
-      if ! command -v micromamba >/dev/null; then
+      install_from_conda_forge helm3 kubernetes-helm=3 && hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux
+      ;;
+  esac
+}
+
+run() {
+  case $1 in
+    unit) test_unit ;;
+    skipped) test_skipped ;;
+    sim) go_test sim ./test/sim/... ;;
+    integration)
+      test_other_modules && covered integration "./test/integration/... ./test/internal/environment/..." -tags integration
+      ;;
+    validation)
+      if command -v micromamba >/dev/null; then
+        test_older_api_servers
+      elif [[ ${CI:-} == true ]]; then
+        require_commands "micromamba=CI=true requires it for the older Kubernetes versions"
+      else
         say "micromamba is not installed: skipping the validation tests on older Kubernetes versions"
-        return
       fi
-      install_from_conda_forge helm3 kubernetes-helm=3
-      hack/build.sh local etcd/3.5 etcd/3.6 etcd/3.7 cert-manager flux && test_older_api_servers
       ;;
     e2e) hack/test-e2e.sh "${flags[@]}" ;;
     definitions) hack/check-definitions.sh ;;
@@ -121,18 +159,19 @@ run() {
 
 cd "$root"
 require_go
-[[ $# -gt 0 ]] || die "no kind given; use: hack/test.sh [unit] [sim] [integration] [validation] [e2e] [definitions] [coverage]"
+[[ $# -gt 0 ]] || die "no kind given; use: hack/test.sh [unit] [skipped] [sim] [integration] [validation] [e2e] [definitions] [coverage]"
 coverage=no
 [[ -z ${COVERAGE:-} ]] || coverage=yes
 for kind in "$@"; do
   case $kind in
     unit | sim | definitions) ;;
+    skipped) [[ -s $skipped ]] || die "there is no list of skipped tests; run make test first" ;;
     integration | validation)
       [[ $EUID == 0 ]] || die "the $kind tests create network namespaces and need root; run as root, or run: make test"
       ;;
     e2e) cluster_require ;;
     coverage) coverage=yes ;;
-    *) die "there is no kind of tests '$kind'; there are unit, sim, integration, validation, e2e, definitions and coverage" ;;
+    *) die "there is no kind of tests '$kind'; there are unit, skipped, sim, integration, validation, e2e, definitions and coverage" ;;
   esac
 done
 
@@ -141,7 +180,13 @@ use_batch_scheduling
 choose_seed
 rm -rf build/test
 mkdir -p build/test
-hack/build.sh tools/test
+
+say "building"
+quiet_downloads hack/build.sh tools/test:gotestsum
+for kind in "$@"; do
+  quiet_downloads build "$kind" || die "building for the $kind tests failed; the message is above"
+done
+built=$SECONDS
 
 # took KIND SECONDS OUTCOME takes down how a kind ended.
 took() {
@@ -186,9 +231,11 @@ printf '%s\n' "$summarized" | head -n -1
 read -r passed _ failures _ < <(tail -n 1 <<<"$summarized")
 # What failed to build or to start has no test to count, but it is a failure.
 [[ $failed == 0 || $failures != 0 ]] || failures=1
+figures+=("$(result building.duration "$built" s)" "$(result testing.duration $((SECONDS - built)) s)")
 figures+=("$(result tests.passed "$passed" count)" "$(result tests.failed "$failures" count)")
 printf '%s\n' "${figures[@]}" | write_results test
 printf '%s\n' "${summary[@]}"
+echo "building took $built s, and testing $((SECONDS - built)) s"
 echo "TEST_SEED=$TEST_SEED"
 echo "$passed passed, $failures failed"
 exit $failed

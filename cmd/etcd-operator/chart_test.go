@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // TestImagesOfTheChart: one value says where all images come from, also if another chart includes this one and says it for all. The manager knows the flags.
@@ -138,9 +139,5 @@ func TestLabelsAreSaidOnce(t *testing.T) {
 func findHelm(t *testing.T) string {
 	t.Helper()
 	repository.DependOn(t, "charts")
-	helm, err := repository.Program("helm")
-	if err != nil {
-		t.Skip(err)
-	}
-	return helm
+	return skip.UnlessBuilt(t, "helm")
 }

@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/clients"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
@@ -19,7 +20,7 @@ var _ = Describe("An application", Label("clients"), func() {
 		k := live.Connect(GinkgoTB())
 		k.RequireLocal("running a client against Services")
 		if !clients.HasPythonGRPC() {
-			Skip("needs the Debian package python3-etcd3, which hack/test-e2e.sh installs")
+			skip.Missing(GinkgoTB(), "python3-etcd3", "run hack/test-e2e.sh as root, which installs it")
 		}
 		k.MustCreate(k.Cluster("demo", 3))
 		k.WaitSettled("demo", patience)

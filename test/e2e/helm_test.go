@@ -20,6 +20,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/internal/live"
 )
 
@@ -146,7 +147,7 @@ var _ = DescribeTable("A Helm release can go back from each stage of its migrati
 	k := live.Connect(GinkgoTB())
 	k.RequireLocal("the image of the stand-in")
 	if _, err := k.TryShell(binary + " version"); err != nil {
-		Skip("needs Helm 3, which hack/test-e2e.sh installs where there is micromamba")
+		skip.Missing(GinkgoTB(), "Helm 3", skip.WithMicromamba)
 	}
 	r := &helmRelease{Kubernetes: k, binary: "HELM_MAX_HISTORY=0 " + binary, storage: k.Namespace}
 	if flux {

@@ -20,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // gatedStore delays uploads, and blocks them while it is down.
@@ -67,6 +68,7 @@ func lastArchived(t *testing.T, s objectstore.Store) int64 {
 }
 
 func TestBacklog_IsRestorableAfterTheArchiverWasDownAndKilledHalfway(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	for _, minor := range minors {
 		t.Run(minor, func(t *testing.T) {
@@ -122,6 +124,7 @@ func TestBacklog_IsRestorableAfterTheArchiverWasDownAndKilledHalfway(t *testing.
 }
 
 func TestBacklog_OfAStoreOutageIsNotReadByTheWatch(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	files, _ := volume(t)
 	s, l := &gatedStore{Store: files}, beginLife(t, "3.6", seed.Of(t), 3, 20)
@@ -147,6 +150,7 @@ func TestBacklog_OfAStoreOutageIsNotReadByTheWatch(t *testing.T) {
 }
 
 func TestBacklog_WithoutScratchSpaceIsReadByAWatchThatGains(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	s, _ := volume(t)
 	l := beginLife(t, "3.6", seed.Of(t), 4, 20)
@@ -170,6 +174,7 @@ func TestBacklog_WithoutScratchSpaceIsReadByAWatchThatGains(t *testing.T) {
 }
 
 func TestBacklog_WithoutScratchSpaceEndsTheHistoryIfTheWatchDoesNotGain(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")

@@ -16,12 +16,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // These values have 64 MB, in a fifth of the revisions that a watch may read.
 const largeValues, largeValueSize = 4000, 16_000
 
 func TestLargeValues_AreReadFromASnapshot(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
@@ -42,6 +44,7 @@ func TestLargeValues_AreReadFromASnapshot(t *testing.T) {
 }
 
 func TestLargeValues_WaitForScratchSpace(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	for _, name := range []string{"that is freed", "in vain"} {
 		t.Run(name, func(t *testing.T) {
@@ -84,6 +87,7 @@ func TestLargeValues_WaitForScratchSpace(t *testing.T) {
 }
 
 func TestBurst_IsArchivedWithoutScratchSpaceIfTheMemberHasTheMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
@@ -114,6 +118,7 @@ func countAttempts(o *archive.Options) *atomic.Int32 {
 }
 
 func TestLargeValues_AreNotWatchedFirstIfTheMemberHasTheMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")
@@ -135,6 +140,7 @@ func TestLargeValues_AreNotWatchedFirstIfTheMemberHasTheMemory(t *testing.T) {
 
 // The deletion has 36 MB, which is too large for a cheap watch.
 func TestMassDeletion_AsTheLastWriteIsReadOnce(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	for name, scratch := range map[string]string{"from a snapshot": "", "without scratch space": "missing"} {
 		t.Run(name, func(t *testing.T) {
@@ -168,6 +174,7 @@ func TestMassDeletion_AsTheLastWriteIsReadOnce(t *testing.T) {
 
 // etcd 3.7 would need over 30 s to split the deletion of 100,000 keys into fragments.
 func TestMassDeletion_IsArchived(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	for minor, keys := range map[string]int{"3.5": 20_000, "3.7": 100_000} {
 		t.Run(minor, func(t *testing.T) {

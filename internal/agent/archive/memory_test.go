@@ -13,6 +13,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
@@ -21,9 +22,7 @@ const memoryLimit = 128 << 20
 
 // An archiver that comes back has to read much at once, faster than the store takes it.
 func TestMemoryIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: fills a database with 200 MB")
-	}
+	skip.IfShort(t, "fills a database with 200 MB")
 	proxy := storetest.NewProxy(t, storetest.Start(t, "", ""))
 	s := bucket(t, proxy.URL)
 	key, err := age.GenerateX25519Identity()

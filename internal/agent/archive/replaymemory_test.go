@@ -12,15 +12,14 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // replayedKeys is how many keys each case of the memory test archives.
 const replayedKeys = 1_000_000
 
 func TestReplay_MemoryIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: replays a million keys twice")
-	}
+	skip.IfShort(t, "replays a million keys twice")
 	const limit = 128<<20 + 50*replayedKeys          // From docs/reference/backups.md.
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // As in etcd-agent.
 	for name, c := range map[string]struct {

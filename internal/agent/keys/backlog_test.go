@@ -16,9 +16,11 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 func TestHistory_ReadsALargeBacklogFromASnapshot(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	f := newFixture(t, "3.6")
 	f.Sources.Store, f.Sources.Scratch = nil, t.TempDir()
@@ -69,6 +71,7 @@ func TestHistory_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 }
 
 func TestUndelete_ReadsALargeBacklogFromASnapshot(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	f := newShop(t, "namespace", "shop")
 	want := f.objects()
@@ -82,6 +85,7 @@ func TestUndelete_ReadsALargeBacklogFromASnapshot(t *testing.T) {
 }
 
 func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	f := newFixture(t, "3.6")
 	f.Sources.Store, f.Sources.Scratch = nil, t.TempDir()
@@ -107,6 +111,7 @@ func TestHistory_WatchesLargeValuesOnlyIfTheyAreNotSelected(t *testing.T) {
 }
 
 func TestHistory_LogsInOnceIfTheMemberHasTheMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	f := newFixture(t, "3.6")
 	f.write("a=1 b=2 a c=3")
@@ -127,6 +132,7 @@ func TestHistory_LogsInOnceIfTheMemberHasTheMemory(t *testing.T) {
 }
 
 func TestUndelete_WatchesSmallValuesWithoutScratchSpace(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	f := newShop(t, "namespace", "shop")
 	f.Sources.Scratch = filepath.Join(t.TempDir(), "missing")

@@ -13,6 +13,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // The keys of a lease lie between other keys, as Kubernetes' events do. No transaction of the source has more than one operation.
@@ -94,6 +95,7 @@ func TestMirror_KeepsALeaseWhoseKeysWereDeleted(t *testing.T) {
 }
 
 func TestMirror_WarnsOfALargeBacklogAndWatchesAtOnce(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	source, target := pair(t, "3.6", nil)
 	etcdtest.AddValues(t, source.Client, "/large/", 140, 500_000)

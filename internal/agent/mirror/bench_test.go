@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // memoryLimit is what a mirror may hold in memory, however much it has to catch up.
@@ -16,9 +17,7 @@ const memoryLimit = 128 << 20
 
 // A backlog is mirrored by one transaction after the other, in bounded memory. It prints how fast.
 func TestABacklog(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: fills databases")
-	}
+	skip.IfShort(t, "fills databases")
 	for _, size := range []int{100, 10 << 10, 200 << 10} {
 		revisions := min(4000, 128<<20/size)
 		source := etcdtest.Cluster(t, "3.6", 1)[0]

@@ -17,6 +17,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // testDatabase writes rows as etcd does.
@@ -77,9 +78,7 @@ func update(t *testing.T, member Target, change func(*bbolt.Tx) error) {
 }
 
 func TestExpireLeases_MemoryIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: revokes 200,000 keys four times")
-	}
+	skip.IfShort(t, "revokes 200,000 keys four times")
 	const keys, limit = 200_000, 32 << 20
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // As in etcd-agent.
 	for agent, revoke := range map[string]func(Target) (int64, error){

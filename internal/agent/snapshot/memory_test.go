@@ -11,6 +11,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/keyscan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
@@ -18,9 +19,7 @@ import (
 const memoryLimit = 64 << 20
 
 func TestMemoryIsBounded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: fills a database with 200 MB")
-	}
+	skip.IfShort(t, "fills a database with 200 MB")
 	s := bucket(t, storetest.Start(t, "", "").URL)
 	m := startMember(t, "3.6", t.TempDir())
 	value := make([]byte, 1<<20)

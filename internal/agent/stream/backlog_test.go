@@ -12,6 +12,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 func newMember(t *testing.T, minor string) *etcdtest.Member {
@@ -49,6 +50,7 @@ func decide(t *testing.T, b *Backlog) (needsSnapshot, unsafe bool) {
 }
 
 func TestBacklog_FollowsTheMembersMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	for _, minor := range []string{"3.5", "3.6", "3.7"} {
 		t.Run(minor, func(t *testing.T) {
@@ -129,6 +131,7 @@ func TestBacklog_WhoseMeasurementIsInterruptedIsNotCalledUnsafe(t *testing.T) {
 }
 
 func TestBacklog_OfLargeValuesNeedsASnapshotAfterOneSmallStep(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	m := newMember(t, "3.6")
 	etcdtest.AddValues(t, m.Client, "/large/", 140, 500_000)
@@ -143,6 +146,7 @@ func TestBacklog_OfLargeValuesNeedsASnapshotAfterOneSmallStep(t *testing.T) {
 }
 
 func TestBacklog_WithAMassDeletionIsReadableWithoutASnapshotIfItsBoundFits(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	m := newMember(t, "3.6")
 	etcdtest.AddKeys(t, m.Client, "/"+string(make([]byte, 10_000)), 5500)

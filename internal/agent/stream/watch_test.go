@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // etcd 3.7 needs minutes to split this deletion into fragments, so the watch has to continue without them, in the middle of a response.
@@ -36,6 +37,7 @@ func TestWatch_ReadsAMassDeletionAmongLargeValuesExactlyOnce(t *testing.T) {
 }
 
 func TestWatch_EndsIfItTurnsOutToBeCostly(t *testing.T) {
+	skip.IfShort(t, "writes a large backlog")
 	t.Parallel()
 	m := newMember(t, "3.6")
 	etcdtest.AddValues(t, m.Client, "/large/", 20, 500_000)

@@ -15,10 +15,12 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/heap"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // The WAL has 100 MB since the last snapshot, and a second leader has replaced half of its entries.
 func TestRaiseIndex_CopiesTheWALInBoundedMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large WAL")
 	const entries, replacedFrom, floor, limit = 1000, 500, 1_000_000, 40 << 20
 	data := t.TempDir()
 	snapDir := filepath.Join(data, "member", "snap")

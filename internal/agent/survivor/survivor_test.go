@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 var histories = flag.Int("histories", 2, "how many clusters of each minor lose their majority")
@@ -394,9 +395,7 @@ func (m member) login(t *testing.T) *clientv3.Client {
 
 // TestHowLongItTakes prints it, for this depends on what else the machine does.
 func TestHowLongItTakes(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow: fills a database with 100 MB")
-	}
+	skip.IfShort(t, "fills a database with 100 MB")
 	m := cluster(t, "3.6", 1)[0]
 	value := make([]byte, 1_000_000)
 	source := rand.NewChaCha8([32]byte{3})

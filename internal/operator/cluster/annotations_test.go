@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/clustertest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -36,7 +37,7 @@ func TestNotesThatArePutBack(t *testing.T) {
 		"none are put back":                {held, "demo", v1alpha1.RestorePhaseFilling, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := controllertest.NewSituation(t, controllertest.Demo())
+			s := clustertest.NewSituation(t, controllertest.Demo())
 			s.Settle()
 			if test.phase != "" {
 				restore := &v1alpha1.EtcdRestore{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo"}, Status: v1alpha1.EtcdRestoreStatus{Phase: test.phase}}
@@ -71,7 +72,7 @@ func TestNotesThatArePutBack(t *testing.T) {
 func TestNotesWithoutVolumes(t *testing.T) {
 	saved := controllertest.Demo()
 	saved.Annotations = map[string]string{naming.AnnotationRestoredClusterID: "c0", v1alpha1.AnnotationRestore: "undo"}
-	s := controllertest.NewSituation(t, saved)
+	s := clustertest.NewSituation(t, saved)
 	for range 2 {
 		if _, err := s.Reconcile(); err != nil {
 			t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/clustertest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -24,7 +25,7 @@ var conflict = apierrors.NewConflict(schema.GroupResource{Group: "etcd.etcd.io",
 
 // TestFirstPass: the report is written before anything is made, then everything is.
 func TestFirstPass(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	result, err := s.Reconcile()
 	if err != nil {
 		t.Fatal(err)
@@ -49,7 +50,7 @@ func TestFirstPass(t *testing.T) {
 
 // TestFromNothingToServing: each pass goes on from what it sees; at the end nothing is written any more.
 func TestFromNothingToServing(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	if _, err := s.Reconcile(); err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +94,7 @@ func TestFromNothingToServing(t *testing.T) {
 
 // TestReportConflict: someone has changed the spec, or another operator the status. Nothing is done on what is old.
 func TestReportConflict(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.FailOn("report", "demo", conflict)
 	result, err := s.Reconcile()
 	if err != nil || result.RequeueAfter <= 0 || result.RequeueAfter > time.Second {
@@ -110,12 +111,12 @@ func TestReportConflict(t *testing.T) {
 
 // TestStaleCluster: the cache still shows the cluster as it was before our own report.
 func TestStaleCluster(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	before := s.Cluster()
 	if _, err := s.Reconcile(); err != nil {
 		t.Fatal(err)
 	}
-	stale := controllertest.NewSituation(t, before)
+	stale := clustertest.NewSituation(t, before)
 	s.Frame.Client = stale.Client
 	if result, err := s.Reconcile(); err != nil || result.RequeueAfter <= 0 || len(s.Writes) > 0 {
 		t.Errorf("%v, %v, written: %v", result, err, s.Writes)
@@ -132,7 +133,7 @@ func TestFailureIsReported(t *testing.T) {
 		"quota":    {errors.New("exceeded quota: statefulsets"), "True QuotaExceeded: ApplyMember: applying StatefulSet default/demo-0: exceeded quota: statefulsets"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := controllertest.NewSituation(t, controllertest.Demo())
+			s := clustertest.NewSituation(t, controllertest.Demo())
 			s.FailOn("apply", "demo-0", test.err)
 			if _, err := s.Reconcile(); !errors.Is(err, test.err) {
 				t.Errorf("without an error there is no back-off: %v", err)
@@ -159,7 +160,7 @@ func TestFailureIsReported(t *testing.T) {
 
 // TestFailureAside: an object that cannot be written, and that no member waits for, slows nothing else. Alone, it is tried less and less often.
 func TestFailureAside(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.Settle()
 	change := func(change func(spec *v1alpha1.EtcdClusterSpec)) {
 		cluster := s.Cluster()
@@ -191,7 +192,7 @@ func TestFailureAside(t *testing.T) {
 
 // TestClaimsThatNobodyMayDelete: an admission policy keeps the claim of a removed member. Others join nevertheless, and are looked after as soon as ever.
 func TestClaimsThatNobodyMayDelete(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.Settle()
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "default", Name: "data-demo-1-0", UID: "claim-2", Labels: map[string]string{v1alpha1.LabelCluster: "demo", v1alpha1.LabelMember: "demo-1"},
@@ -230,7 +231,7 @@ func TestClaimsThatNobodyMayDelete(t *testing.T) {
 func TestNameTaken(t *testing.T) {
 	taken := resources.Cluster{EtcdCluster: controllertest.Demo()}.StatefulSet(resources.Member{Name: "demo-0"})
 	taken.OwnerReferences, taken.Labels = nil, nil
-	s := controllertest.NewSituation(t, controllertest.Demo(), taken)
+	s := clustertest.NewSituation(t, controllertest.Demo(), taken)
 	for range 2 {
 		if _, err := s.Reconcile(); err == nil {
 			t.Error("without an error there is no back-off")
@@ -244,7 +245,7 @@ func TestNameTaken(t *testing.T) {
 
 // TestConflictOfAStep: it is looked at again, and nobody is told.
 func TestConflictOfAStep(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.FailOn("apply", "demo-0", conflict)
 	for range 2 {
 		if result, err := s.Reconcile(); err != nil || result.RequeueAfter <= 0 || result.RequeueAfter > time.Second {
@@ -258,7 +259,7 @@ func TestConflictOfAStep(t *testing.T) {
 
 // TestAStepThatNeverFits: what is there goes on not fitting a step. The operator does not try it fifty times a second, and says why nothing happens.
 func TestAStepThatNeverFits(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.FailOn("apply", "demo-0", &kube.StaleError{What: "it is another one"})
 	start := s.Frame.Reader.Now()
 	for _, pass := range []struct{ after, again time.Duration }{{0, 20 * time.Millisecond}, {time.Second, 200 * time.Millisecond}, {time.Minute, 10 * time.Second}} {
@@ -274,7 +275,7 @@ func TestAStepThatNeverFits(t *testing.T) {
 
 // TestPutOff: etcd refuses to change its members for now. It is asked again soon, and nothing is wrong.
 func TestPutOff(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.Settle()
 	cluster := s.Cluster()
 	cluster.Spec.Size, cluster.Generation = new(int32(3)), 2
@@ -316,7 +317,7 @@ func TestPutOff(t *testing.T) {
 // TestPostponedRestart: a disruption budget does not allow a restart for now. The operator asks again soon; if it lasts it stands in the status,
 // is asked less often, and is no failure.
 func TestPostponedRestart(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	_, _ = s.Reconcile()
 	s.Run()
 	_, _ = s.Reconcile()
@@ -351,7 +352,7 @@ func TestPostponedRestart(t *testing.T) {
 
 // TestDisruptionIsTold: a restart stands in the events, with the member.
 func TestDisruptionIsTold(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	_, _ = s.Reconcile()
 	s.Run()
 	_, _ = s.Reconcile()
@@ -377,7 +378,7 @@ func TestDisruptionIsTold(t *testing.T) {
 
 // TestForget: of a cluster that is gone nothing is kept.
 func TestForget(t *testing.T) {
-	s := controllertest.NewSituation(t)
+	s := clustertest.NewSituation(t)
 	s.Etcd.Watched["default/demo"] = nil
 	if result, err := s.Reconcile(); err != nil || result.RequeueAfter != 0 || len(s.Writes) > 0 {
 		t.Errorf("%v, %v", result, err)
@@ -390,7 +391,7 @@ func TestForget(t *testing.T) {
 func TestDeletingIsLeftAlone(t *testing.T) {
 	cluster := controllertest.Demo()
 	cluster.Finalizers, cluster.DeletionTimestamp = []string{"f/f"}, &metav1.Time{Time: time.Now()}
-	s := controllertest.NewSituation(t, cluster)
+	s := clustertest.NewSituation(t, cluster)
 	if _, err := s.Reconcile(); err != nil {
 		t.Fatal(err)
 	}
@@ -400,7 +401,7 @@ func TestDeletingIsLeftAlone(t *testing.T) {
 }
 
 func TestReadsThatFail(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.FailOn("get", "demo", controllertest.ErrBroken)
 	if _, err := s.Reconcile(); !errors.Is(err, controllertest.ErrBroken) || len(s.Writes) > 0 {
 		t.Errorf("%v", err)
@@ -409,7 +410,7 @@ func TestReadsThatFail(t *testing.T) {
 
 // TestAClusterAtRest: while nothing happens to a cluster, only its members are asked how they are.
 func TestAClusterAtRest(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	looks := func(what string, want bool) {
 		t.Helper()
 		before := s.Etcd.Looks

@@ -5,9 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -22,6 +20,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // startLimit is how long a member may take to come up on a busy machine.
@@ -51,13 +50,7 @@ type member struct {
 // newCluster prepares a cluster of one minor of etcd. Nothing runs yet.
 func newCluster(t *testing.T, minor string, size int, extra ...string) *cluster {
 	t.Helper()
-	binary, err := filepath.Abs("../../../build/bin/etcd-" + minor + "/etcd")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(binary); err != nil {
-		t.Skipf("needs etcd %s, which is not built: run hack/build.sh etcd/%s", minor, minor)
-	}
+	binary := skip.UnlessBuilt(t, "etcd-"+minor+"/etcd")
 	c := &cluster{t: t, binary: binary, extra: extra}
 	for n := range size {
 		c.members = append(c.members, &member{

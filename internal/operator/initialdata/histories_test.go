@@ -31,6 +31,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // write is one state of the data. The states before it are its ancestors; nil is the empty database.
@@ -449,7 +450,7 @@ func (h *history) advance() (outcome string) {
 }
 
 func TestTotalLoss_ReturnsCurrentDataWithinTheRPOOrAsks(t *testing.T) {
-	const histories = 10_000
+	histories := skip.Cases(t, 10_000)
 	random, outcomes := seed.Random(t), map[string]int{}
 	for n := range histories {
 		h := &history{

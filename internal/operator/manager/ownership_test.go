@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/notification"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/clustertest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -49,7 +50,7 @@ func (r *recordingReader) Get(ctx context.Context, key client.ObjectKey, object 
 
 // TestNoLoopWorksForAnotherOperator: none so much as reads its object, so none can come to a step.
 func TestNoLoopWorksForAnotherOperator(t *testing.T) {
-	s, agents := controllertest.NewSituation(t, controllertest.Demo()), controllertest.Agents
+	s, agents := clustertest.NewSituation(t, controllertest.Demo()), controllertest.Agents
 	giveTo(s, "others")
 	for name, c := range map[string]reconcile.Controller{
 		"backups": backup.NewReconciler(s.Frame, agents), "schedules": &backup.ScheduleReconciler{Frame: s.Frame},
@@ -66,7 +67,7 @@ func TestNoLoopWorksForAnotherOperator(t *testing.T) {
 }
 
 func TestAClusterIsLeftToAnotherOperator(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.Settle()
 	s.Told()
 	if len(s.Etcd.Watched["default/demo"]) == 0 || len(controllertest.Published(t, "demo")) == 0 {
@@ -90,7 +91,7 @@ func TestAClusterIsLeftToAnotherOperator(t *testing.T) {
 }
 
 func TestAnOperatorWorksInItsOwnShare(t *testing.T) {
-	s := controllertest.NewSituation(t, controllertest.Demo())
+	s := clustertest.NewSituation(t, controllertest.Demo())
 	s.Frame.Reader.Operator.Namespace = "operators"
 	giveTo(s, "operators")
 	s.Settle()
@@ -101,7 +102,7 @@ func TestAnOperatorWorksInItsOwnShare(t *testing.T) {
 
 // TestWaitingBeginsAnewAfterAHandOver: the operator has not seen what members did meanwhile, and must not give one up by the times in the status.
 func TestWaitingBeginsAnewAfterAHandOver(t *testing.T) {
-	s, now := controllertest.NewSituation(t, controllertest.Demo()), controllertest.Noon
+	s, now := clustertest.NewSituation(t, controllertest.Demo()), controllertest.Noon
 	s.Frame.Reader.Now = func() time.Time { return now }
 	s.Settle()
 	share := giveTo(s, "others")
@@ -112,7 +113,7 @@ func TestWaitingBeginsAnewAfterAHandOver(t *testing.T) {
 		t.Fatal(err)
 	}
 	now = now.Add(5 * time.Second) // More would count as a jump of the clock.
-	observed, err := s.NewClusterController().Reader.Observe(t.Context(), s.Cluster())
+	observed, err := clustertest.NewController(s).Reader.Observe(t.Context(), s.Cluster())
 	if err != nil || !observed.WatchedSince.Equal(now) {
 		t.Errorf("at %s it has been watching since %s: %v", now, observed.WatchedSince, err)
 	}

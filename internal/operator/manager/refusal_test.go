@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	restorectrl "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/clustertest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 )
 
@@ -33,7 +34,7 @@ func beginning(t *testing.T) *controllertest.Situation {
 		Phase: "Completed", Path: "default/earlier/u/nightly", Version: "3.6.18", CompletedAt: new(metav1.NewTime(controllertest.Noon)),
 		Conditions: []metav1.Condition{{Type: "Complete", Status: metav1.ConditionTrue}, {Type: "Verified", Status: metav1.ConditionTrue}},
 	}
-	s := controllertest.NewSituation(t, cluster, backup, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backups"}})
+	s := clustertest.NewSituation(t, cluster, backup, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backups"}})
 	return s
 }
 
@@ -48,7 +49,7 @@ func TestARestoreThatIsRefused(t *testing.T) {
 	s, restore := beginning(t), &v1alpha1.EtcdRestore{}
 	refused := apierrors.NewForbidden(schema.GroupResource{Group: "batch", Resource: "jobs"}, "demo-bootstrap-fill-0", errors.New("exceeded quota: small"))
 	s.FailOn("create", "demo-bootstrap-fill-0", refused)
-	loop, clusters := restorectrl.NewReconciler(s.Frame, controllertest.Agents, s.Etcd, observe.Endpoints), s.NewClusterController()
+	loop, clusters := restorectrl.NewReconciler(s.Frame, controllertest.Agents, s.Etcd, observe.Endpoints), clustertest.NewController(s)
 	if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil || !s.Has("demo-bootstrap", restore) {
 		t.Fatalf("there is no EtcdRestore: %v", err)
 	}
@@ -136,7 +137,7 @@ func TestABootstrapThatIsChangedAtTheLastMoment(t *testing.T) {
 		if err := s.Update(t.Context(), cluster); err != nil {
 			t.Fatal(err)
 		}
-		if err := runs(s, s.NewClusterController(), "demo"); err != nil {
+		if err := runs(s, clustertest.NewController(s), "demo"); err != nil {
 			t.Fatal(err)
 		}
 		begins := name == "it stays"

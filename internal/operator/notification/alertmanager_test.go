@@ -18,15 +18,13 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/controllertest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // startAlertmanager runs an Alertmanager on loopback that groups alerts by cluster and sends them to a webhook. It returns its URL.
 func startAlertmanager(t *testing.T, webhookURL string) string {
 	t.Helper()
-	binary, err := exec.LookPath("prometheus-alertmanager")
-	if err != nil {
-		t.Skip("prometheus-alertmanager is not installed: run hack/local/install-packages.sh prometheus-alertmanager")
-	}
+	binary := skip.UnlessInstalled(t, "prometheus-alertmanager", "install the Debian package prometheus-alertmanager")
 	dir, address := t.TempDir(), loopback.FreeAddress(t)
 	config := fmt.Sprintf(`
 route: {receiver: etcd-operator, group_by: [namespace, cluster], group_wait: 100ms, group_interval: 1s}

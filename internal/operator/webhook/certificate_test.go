@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/webhook"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/pki"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 const host = "hook.operators.svc"
@@ -152,6 +153,7 @@ func TestTheFirstCertificate(t *testing.T) {
 // TestRenewals: over nine years nothing is ever shown that is not trusted, certificates are renewed at two thirds of their lives, and
 // what has expired is trusted no more. Replicas look one after the other, and each now and then does not.
 func TestRenewals(t *testing.T) {
+	skip.IfShort(t, "simulates nine years")
 	r := newReplicas(t, 3)
 	r.settle()
 	leaves, authorities, most := map[string]bool{}, map[string]bool{}, 0

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 const chart = "../../../charts/etcd-operator"
@@ -23,11 +24,7 @@ const chart = "../../../charts/etcd-operator"
 // program is one of Debian's package prometheus. Without it the test is skipped.
 func program(t *testing.T, name string) string {
 	t.Helper()
-	path, err := exec.LookPath(name)
-	if err != nil {
-		t.Skipf("needs %s, which is not installed (Debian: prometheus)", name)
-	}
-	return path
+	return skip.UnlessInstalled(t, name, "install the Debian package prometheus")
 }
 
 // made is the spec of the first object in what the chart makes of a template, with all there is for monitoring turned on.

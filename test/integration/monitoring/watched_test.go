@@ -24,6 +24,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 const (
@@ -133,9 +134,7 @@ func TestClustersAreWatched(t *testing.T) {
 	p.await(0, `ALERTS{alertname!~".+(Slow|Durations|Growth|FailedGRPCRequests)"}`)
 
 	t.Run("slow disk", func(t *testing.T) {
-		if _, err := exec.LookPath("strace"); err != nil || os.Geteuid() != 0 {
-			t.Skip("needs root, and strace")
-		}
+		skip.UnlessInstalled(t, "strace", "install the Debian package strace")
 		for _, members := range clusters {
 			t.Cleanup(slowDisk(t, members[2], 700*time.Millisecond))
 		}

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,6 +21,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/incident"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storetest"
 )
 
@@ -94,9 +94,7 @@ func backupFailures() []backupFailure {
 // The condition, the plugin, the alert and the notification name the same reason and runbook, until the repair.
 func TestBackupFailure_IsReportedEverywhere(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("promtool"); err != nil {
-		t.Skip("needs promtool, which is not installed (Debian: prometheus)")
-	}
+	skip.UnlessInstalled(t, "promtool", "install the Debian package prometheus")
 	for _, failure := range backupFailures() {
 		t.Run(failure.name, func(t *testing.T) {
 			t.Parallel()

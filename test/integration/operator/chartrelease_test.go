@@ -16,6 +16,8 @@ import (
 	"filippo.io/age"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // releasedChart is the cluster chart of the last release.
@@ -74,9 +76,7 @@ type chartRelease struct {
 func installRelease(t *testing.T, start historyStart) *chartRelease {
 	t.Helper()
 	r := &chartRelease{scene: newScene(t), start: start, clock: &skewed{}, step: "install"}
-	if _, err := os.Stat(r.helmBinary()); err != nil {
-		t.Skip("needs Helm 3, which hack/test.sh installs where there is micromamba")
-	}
+	skip.UnlessInstalled(t, r.helmBinary(), skip.WithMicromamba)
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -5,21 +5,19 @@ package operator
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // needs skips the test if etcd of this version is not built.
 func (s *scene) needs(version string) {
 	s.Helper()
 	minor := version[:strings.LastIndex(version, ".")]
-	if _, err := os.Stat(filepath.Join("..", "..", "..", "build", "bin", "etcd-"+minor, "etcd")); err != nil {
-		s.Skipf("etcd %s is not built; hack/build.sh etcd/%s does", minor, minor)
-	}
+	skip.UnlessBuilt(s.T, "etcd-"+minor+"/etcd")
 }
 
 // checkTransactionLimit checks that the setting max-txn-ops has reached etcd: one operation more is refused.

@@ -3,7 +3,6 @@
 package validation
 
 import (
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -12,6 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 const (
@@ -138,9 +139,7 @@ func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
 				continue
 			}
 			t.Run(name+" with "+p.name, func(t *testing.T) {
-				if _, err := os.Stat(filepath.Join(root, "build", "bin", way.helm)); err != nil {
-					t.Skip("needs Helm 3, which hack/test.sh installs where there is micromamba")
-				}
+				skip.UnlessInstalled(t, filepath.Join(root, "build", "bin", way.helm), skip.WithMicromamba)
 				r, refusal := newRelease(t, "fullnameOverride=demo"), p.refusal
 				if strings.Contains(name, "takeover") {
 					r = adoptable(t, p.base)
@@ -186,9 +185,7 @@ func TestClusterChart_RollsBackAndKeepsEachProtection(t *testing.T) {
 func TestClusterChart_RollsATakeoverBackWithoutEndingWhatKubectlHasAdded(t *testing.T) {
 	installChartCRD(t)
 	for helm, flag := range map[string]string{helm3: "", "helm": " --force-conflicts"} {
-		if _, err := os.Stat(filepath.Join(root, "build", "bin", helm)); err != nil {
-			continue // hack/test.sh installs Helm 3 where there is micromamba.
-		}
+		skip.UnlessInstalled(t, filepath.Join(root, "build", "bin", helm), skip.WithMicromamba)
 		r := adoptable(t, "")
 		upgrade := "upgrade --install demo " + clusterChart + " --take-ownership --set=" + withStore + r.fixed + flag
 		r.succeeds(helm, strings.Fields(upgrade)...)

@@ -17,8 +17,8 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // processes are a cluster of real etcd processes.
@@ -37,16 +37,8 @@ type process struct {
 
 func newProcesses(t *testing.T, size int) *processes {
 	t.Helper()
-	binary, err := filepath.Abs("../../../build/bin/etcd-3.6/etcd")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(binary); err != nil {
-		t.Skip("needs etcd 3.6, which is not built: run hack/build.sh etcd/3.6")
-	}
-	if _, err := repository.Program("validator"); err != nil {
-		t.Skip("needs the validator, which is not built: run hack/build.sh validator")
-	}
+	binary := skip.UnlessBuilt(t, "etcd-3.6/etcd")
+	skip.UnlessBuilt(t, "validator")
 	p := &processes{t: t, binary: binary}
 	var initial []string
 	for n := range size {

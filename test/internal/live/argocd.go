@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // argoCRD is a CRD of Argo CD without its schema, which the binary does not contain.
@@ -72,9 +73,7 @@ func (k *Kubernetes) StartArgoCD(managed, patch string, port int) {
 		k.T.Fatal(err)
 	}
 	bin, home := filepath.Join(root, "build", "argocd", "bin"), k.T.TempDir()
-	if _, err := os.Stat(filepath.Join(bin, "argocd")); err != nil {
-		k.T.Skip("needs Argo CD, which hack/test-e2e.sh installs where there is micromamba")
-	}
+	skip.UnlessInstalled(k.T, filepath.Join(bin, "argocd"), skip.WithMicromamba)
 	k.Apply(fmt.Sprintf(argoCRD, "Application", "applications") + fmt.Sprintf(argoCRD, "AppProject", "appprojects"))
 	k.Shell("kubectl wait --for=condition=Established crd/applications.argoproj.io crd/appprojects.argoproj.io")
 	k.Apply(fmt.Sprintf(argoSettings, managed))

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // Stall is a delay of disk writes that outlasts any test.
@@ -32,9 +34,7 @@ func (k *Kubernetes) untilEnded(end func()) func() {
 // DelayDisk delays each fdatasync of a member, also after a restart. It skips the test without strace.
 func (k *Kubernetes) DelayDisk(member string, by time.Duration) (end func()) {
 	k.T.Helper()
-	if _, err := exec.LookPath("strace"); err != nil {
-		k.T.Skip("slowing a disk down needs strace")
-	}
+	skip.UnlessInstalled(k.T, "strace", "install the Debian package strace")
 	ctx, stop := context.WithCancel(context.Background())
 	trace := func(pid int) {
 		// The member stops at every system call. On a saturated machine, both processes must preempt others when they wake

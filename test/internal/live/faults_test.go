@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +16,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/subprocess"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // etcd is one member on this machine, with a folder that is corrupted here.
@@ -30,13 +30,7 @@ type etcd struct {
 
 func startEtcd(t *testing.T, folder string, ports int) *etcd {
 	t.Helper()
-	binary, err := filepath.Abs("../../../build/bin/etcd-3.6/etcd")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(binary); err != nil {
-		t.Skip("needs etcd 3.6, which is not built: run hack/build.sh etcd/3.6")
-	}
+	binary := skip.UnlessBuilt(t, "etcd-3.6/etcd")
 	e := &etcd{t: t, folder: folder, ports: ports}
 	peer := fmt.Sprintf("http://127.0.0.1:%d", ports+1)
 	e.run = exec.Command(binary, "--name=m", "--data-dir="+folder, "--initial-cluster=m="+peer, "--listen-peer-urls="+peer,

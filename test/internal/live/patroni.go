@@ -14,6 +14,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 const (
@@ -61,7 +63,7 @@ func (k *Kubernetes) RequirePatroni() {
 	k.T.Helper()
 	k.RequireLocal("running Patroni against Services")
 	if _, err := os.Stat(patroniBinary); err != nil || postgresBinDir() == "" || os.Geteuid() != 0 {
-		k.T.Skip("Patroni needs root and the Debian packages patroni, python3-etcd, python3-idna and postgresql, which hack/test-e2e.sh installs")
+		skip.Missing(k.T, "Patroni", "run hack/test-e2e.sh as root, which installs it with PostgreSQL")
 	}
 }
 

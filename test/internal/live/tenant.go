@@ -22,6 +22,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // Tenant is a control plane with a real kube-controller-manager.
@@ -34,10 +36,7 @@ type Tenant struct {
 func (c *ControlPlane) StartControllers() *Tenant {
 	t := &Tenant{k: c.kubernetes, directory: c.kubernetes.T.TempDir()}
 	t.k.T.Helper()
-	binary, err := exec.LookPath("kube-controller-manager")
-	if err != nil {
-		t.k.T.Skip("kube-controller-manager is built only for the local cluster")
-	}
+	binary := skip.UnlessInstalled(t.k.T, "kube-controller-manager", "run hack/build.sh local")
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "https", Host: c.server.name})
 	proxy.FlushInterval, proxy.ErrorLog = -1, log.New(io.Discard, "", 0)
 	if proxy.Transport, err = rest.TransportFor(c.Config); err != nil {

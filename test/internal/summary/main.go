@@ -3,8 +3,10 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +18,9 @@ const tooManyFlaky = 4
 
 // longestList is how many of the slowest tests are listed.
 const longestList = 30
+
+// slowestPackages is how many packages are listed.
+const slowestPackages = 10
 
 func main() {
 	if len(os.Args) != 2 {
@@ -70,6 +75,7 @@ func (r *results) tell(to io.Writer) bool {
 	for _, t := range leaves[:min(longestList, len(leaves))] {
 		_, _ = fmt.Fprintf(to, "%6.1f s  %s: %s\n", t.elapsed, t.suite, t.name)
 	}
+	r.printSlowestPackages(to)
 	for _, t := range flaky {
 		_, _ = fmt.Fprintf(to, "\nFlaky, it failed %d times before it passed: %s: %s\n%s\n", t.failures, t.suite, t.name, strings.TrimSpace(t.firstOutput))
 	}
@@ -84,4 +90,13 @@ func (r *results) tell(to io.Writer) bool {
 	}
 	_, _ = fmt.Fprintf(to, "\n%d flaky\n%d passed, %d failed\n", len(flaky), passed, failed)
 	return len(flaky) < tooManyFlaky && len(violations) == 0
+}
+
+func (r *results) printSlowestPackages(to io.Writer) {
+	names := slices.Sorted(maps.Keys(r.packages))
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(r.packages[b], r.packages[a]) })
+	_, _ = fmt.Fprintf(to, "\nThe slowest packages:\n")
+	for _, name := range names[:min(slowestPackages, len(names))] {
+		_, _ = fmt.Fprintf(to, "%6.1f s  %s\n", r.packages[name], name)
+	}
 }

@@ -19,6 +19,9 @@ const (
 	skip = "skip"
 )
 
+// module is the prefix that the summary removes from the names of packages.
+const module = "github.com/etcd-k8s-operator/etcd-k8s-operator/"
+
 // event is a line of `go test -json`.
 type event struct {
 	Action, Package, Test, Output string
@@ -45,10 +48,12 @@ type results struct {
 	order []*test
 	// parents has the tests with subtests, and whether any of those has failed.
 	parents map[string]bool
+	// packages has the seconds that each package took, in all of its runs.
+	packages map[string]float64
 }
 
 func newResults() *results {
-	return &results{tests: map[string]*test{}, parents: map[string]bool{}}
+	return &results{tests: map[string]*test{}, parents: map[string]bool{}, packages: map[string]float64{}}
 }
 
 func (r *results) readFile(path string) error {
@@ -74,6 +79,8 @@ func (r *results) read(suite string, from io.Reader) error {
 		}
 		if e.Test != "" {
 			r.add(suite, e)
+		} else if e.Action == pass || e.Action == fail {
+			r.packages[suite+": "+strings.TrimPrefix(e.Package, module)] += e.Elapsed
 		}
 	}
 }

@@ -24,9 +24,11 @@ func TestSummary(t *testing.T) {
 {"Action":"fail","Package":"p","Test":"TestA","Elapsed":1}
 {"Action":"pass","Package":"p","Test":"TestB/one/two","Elapsed":7.5}
 {"Action":"pass","Package":"p","Test":"TestB","Elapsed":8}
-{"Action":"fail","Package":"p"}
+{"Action":"fail","Package":"p","Elapsed":9}
+{"Action":"pass","Package":"`+module+`q","Elapsed":10}
 {"Action":"output","Package":"p","Test":"TestA","Output":"in time\n"}
-{"Action":"pass","Package":"p","Test":"TestA","Elapsed":2}`)
+{"Action":"pass","Package":"p","Test":"TestA","Elapsed":2}
+{"Action":"pass","Package":"p","Elapsed":2.5}`)
 	read("e2e", `{"Action":"output","Package":"e","Test":"A cluster serves","Output":"no leader"}
 {"Action":"fail","Package":"e","Test":"A cluster serves","Elapsed":3}
 {"Action":"skip","Package":"e","Test":"A cluster sleeps"}`)
@@ -39,6 +41,10 @@ func TestSummary(t *testing.T) {
    3.0 s  e2e: A cluster serves
    2.0 s  unit: TestA
    0.0 s  e2e: A cluster sleeps
+
+The slowest packages:
+  11.5 s  unit: p
+  10.0 s  unit: q
 
 Flaky, it failed 1 times before it passed: unit: TestA
 it was late

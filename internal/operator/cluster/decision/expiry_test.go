@@ -12,6 +12,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/human"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // closeWindow closes the maintenance window until a point in time.
@@ -57,6 +58,7 @@ func TestCARotation_FinishesBeforeTheExpiry(t *testing.T) {
 				n++
 				setup := setups[(n+n/len(setups))%len(setups)]
 				t.Run(fmt.Sprintf("%s, %s left, overlap %s, window in %s", setup, left, overlap, closedFor), func(t *testing.T) {
+					skip.UnlessSampled(t)
 					w := newTLSWorld(t, setup, left, overlap)
 					w.closeWindow(w.Now.Add(closedFor))
 					w.provideCA()
@@ -137,6 +139,7 @@ func TestLongWaits_LetNoCertificateExpire(t *testing.T) {
 	for i, reason := range slices.Sorted(maps.Keys(longWaits)) {
 		for _, setup := range []tlsSetup{setups[i%len(setups)], setups[(i+5)%len(setups)]} {
 			t.Run(fmt.Sprintf("%s, %s", reason, setup), func(t *testing.T) {
+				skip.UnlessSampled(t)
 				w := newTLSWorld(t, setup, 100*day, time.Hour)
 				w.adjust = longWaits[reason]
 				w.provideCA()
@@ -156,6 +159,7 @@ func TestStoppedCluster_KeepsValidCertificates(t *testing.T) {
 	for _, restore := range []string{"", "slow"} {
 		for _, setup := range tlsSetups() {
 			t.Run(fmt.Sprintf("%s, restore %q", setup, restore), func(t *testing.T) {
+				skip.UnlessSampled(t)
 				w := newTLSWorld(t, setup, 200*day, time.Hour)
 				w.Cluster.Spec.Size, w.Cluster.Spec.Restore = 0, restore
 				w.provideCA()

@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // TestNoClockAndNoMapOrder: time is given, and nothing depends on the order of a map.
@@ -243,7 +244,7 @@ var laws = []law{
 
 // TestLaws checks all laws on random observations. LAWS is how many there are.
 func TestLaws(t *testing.T) {
-	observations := 15_000
+	observations := skip.Cases(t, 15_000)
 	if text := os.Getenv("LAWS"); text != "" {
 		observations = number(text)
 	}
@@ -264,6 +265,7 @@ func TestLaws(t *testing.T) {
 		}
 	}
 	// Or the laws would hold because nothing happens.
+	skip.IfShort(t, "rare steps need all observations")
 	for _, step := range steps {
 		if happened[step.Describe().Step] < 20 {
 			t.Errorf("%s happened %d times only", step.Describe().Step, happened[step.Describe().Step])

@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/decision"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // memberSet has the bit of each member's ordinal.
@@ -56,7 +57,7 @@ func (w *world) scaleIn(t *testing.T, size int) (remaining memberSet) {
 // The result of each random scale-in is compared with every other choice of members.
 func TestScaleIn_KeepsTheBestSpread(t *testing.T) {
 	random := seed.Random(t)
-	for range 2000 {
+	for range skip.Cases(t, 2000) {
 		from := 3 + 2*random.IntN(4)
 		to, leader, zones, readsNodes := 1+2*random.IntN(from/2), random.IntN(from), 1+random.IntN(5), random.IntN(4) > 0
 		w := newWorld()

@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // TestWalks changes clusters at random, at any moment of other changes, and has the operator decide round after round. No cluster may lose its majority by that,
@@ -24,7 +25,7 @@ import (
 //
 //	WALKS=100000 go test ./internal/operator/cluster/decision -run 'TestWalks/^731$'
 func TestWalks(t *testing.T) {
-	walks := 300
+	walks := skip.Cases(t, 300)
 	if text := os.Getenv("WALKS"); text != "" {
 		walks = number(text)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/readertest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // realMembers are real etcds that answer for the pods of a situation.
@@ -137,9 +138,7 @@ func (d *divided) says(t *testing.T, kind, message string, ready ...int) {
 
 // TestAnOldLeaderIsCutOff: the operator says who reaches whom, and the member lets no clients in that its peers do not reach.
 func TestAnOldLeaderIsCutOff(t *testing.T) {
-	if testing.Short() {
-		t.Skip("etcd takes half a minute to notice whom it does not reach")
-	}
+	skip.IfShort(t, "etcd takes half a minute to notice whom it does not reach")
 	for _, minor := range etcdtest.Minors {
 		t.Run(minor, func(t *testing.T) {
 			t.Parallel()
