@@ -11,16 +11,25 @@ import (
 // guards are the commands that inspect a cluster, so that the next one runs only if it is safe.
 var guards = regexp.MustCompile(`(?m)^kubectl get .*\|.*&&$`)
 
+// accessPatches are merge patches that replace a list of users, roles or allowed sources.
+var accessPatches = regexp.MustCompile(
+	`(?m)^kubectl patch .*(?:(?:\nspec:)(?:\n .*)*? |")(?:users|roles|clients|metrics)"?:`)
+
 // With jq 1.6, a filter on empty input succeeds, even with --exit-status.
 func TestGuards_StopUnlessKubectlShowsThatThePatchIsSafe(t *testing.T) {
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not installed")
 	}
 	const lists = `{"spec": {"security": {"auth": {"users": [{}]}, "networkPolicy": {"clients": [{}]}}}}`
-	found := 0
 	for _, page := range pages(t, "docs") {
-		for _, guard := range guards.FindAllString(read(t, page), -1) {
-			found++
+		text := read(t, page)
+		for _, patch := range accessPatches.FindAllStringIndex(text, -1) {
+			before := strings.TrimSuffix(text[:patch[0]], "\n")
+			if !guards.MatchString(before[strings.LastIndex(before, "\n")+1:]) {
+				t.Errorf("%s: this patch replaces a list without a guard: %s", page, text[patch[0]:patch[1]])
+			}
+		}
+		for _, guard := range guards.FindAllString(text, -1) {
 			for kubectl, passes := range map[string]bool{"return 1": false, "echo '" + lists + "'": false, `echo '{"spec": {}}'`: true} {
 				shell := exec.CommandContext(t.Context(), "sh", "-c", "kubectl() { "+kubectl+"; }; "+guard+" echo patched")
 				if output, _ := shell.CombinedOutput(); strings.Contains(string(output), "patched") != passes {
@@ -29,8 +38,8 @@ func TestGuards_StopUnlessKubectlShowsThatThePatchIsSafe(t *testing.T) {
 			}
 		}
 	}
-	if found < 3 {
-		t.Errorf("found only %d guards", found)
+	if !accessPatches.MatchString("kubectl patch etcdcluster demo <<EOF\nspec:\n  security:\n    auth:\n      users:") {
+		t.Error("a patch of the users is not recognized, so the test cannot fail")
 	}
 }
 

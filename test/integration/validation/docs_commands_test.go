@@ -55,8 +55,15 @@ func commandsOf(t *testing.T, page string) (commands []command) {
 }
 
 // script is the page with its commands only, each on the line that it has there. A manifest becomes the input of kubectl apply.
+// A fragment becomes the input of kubectl patch, unless it adds to a list that must exist.
 func script(page string) string {
 	lines := strings.Split(page, "\n")
+	patches := map[int]string{}
+	for _, f := range fragmentsOf(page) {
+		if !f.extendsLists() {
+			patches[f.line-1] = f.patchCommand()
+		}
+	}
 	var block, indent string
 	for i, line := range lines {
 		lines[i] = ""
@@ -66,6 +73,10 @@ func script(page string) string {
 			block, lines[i] = "", "```"
 		case found != nil && block != "":
 			block = ""
+		case found != nil && patches[i] != "":
+			indent = found[1]
+			block = "manifest"
+			lines[i] = patches[i] + " <<'```'"
 		case found != nil && strings.HasPrefix(strings.TrimSpace(lines[i+1]), "apiVersion:"):
 			indent, block, lines[i] = found[1], "manifest", "kubectl apply --filename - <<'```'"
 		case found != nil:
