@@ -48,7 +48,7 @@ validation:
 nav:
   - Get started: [README.md, quickstart.md, installation.md, production.md]
   - Run: [configuration.md, connecting.md, kamaji.md, patroni.md, operations.md, fleet.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
-  - Protect data: [backup.md, stores.md, restore.md, undo.md, migration.md]
+  - Protect data: [backup.md, stores.md, restore.md, undo.md, undelete.md, migration.md]
   - Fix problems: [troubleshooting.md, disaster-recovery.md, alerts.md, incidents.md]
   - Reference:
       - reference/api.md
