@@ -26,7 +26,7 @@ theme:
     - media: "(prefers-color-scheme: dark)"
       scheme: slate
       primary: black
-  features: [navigation.sections, navigation.footer, content.code.copy, content.action.edit, search.highlight]
+  features: [navigation.tabs, navigation.sections, navigation.footer, content.code.copy, content.action.edit, search.highlight]
 
 markdown_extensions:
   - admonition
@@ -46,33 +46,37 @@ validation:
   anchors: warn
 
 nav:
-  - Get started: [README.md, quickstart.md, installation.md, production.md]
-  - Run: [configuration.md, connecting.md, kamaji.md, patroni.md, operations.md, fleet.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
-  - Protect data: [backup.md, stores.md, restore.md, undo.md, undelete.md, migration.md]
-  - Fix problems: [troubleshooting.md, disaster-recovery.md, alerts.md, incidents.md]
-  - Reference:
-      - reference/api.md
-      - reference/status.md
-      - reference/metrics.md
-      - reference/annotations.md
-      - reference/guarantees.md
-      - reference/members.md
-      - reference/backups.md
-      - reference/restores.md
-      - reference/operations.md
-      - reference/migration.md
-      - reference/deployment.md
-      - reference/permissions.md
-      - reference/compatibility.md
-      - Operator chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
-      - Cluster chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-cluster
-  - Releases: [release-notes/v0.1.0.md, release-notes/upgrading.md]
-  - Develop:
-      - architecture/README.md
-      - architecture/rules.md
-      - architecture/backup.md
-      - architecture/formats.md
-      - architecture/decisions.md
-      - development/testing.md
-      - development/benchmarks.md
-      - development/releases.md
+  - User manual:
+      - Get started: [README.md, quickstart.md, installation.md, production.md]
+      - Run: [configuration.md, connecting.md, kamaji.md, patroni.md, operations.md, fleet.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
+      - Protect data: [backup.md, stores.md, restore.md, undo.md, undelete.md, migration.md]
+      - Fix problems: [troubleshooting.md, disaster-recovery.md, alerts.md, incidents.md]
+      - Reference:
+          - reference/api.md
+          - reference/status.md
+          - reference/metrics.md
+          - reference/annotations.md
+          - reference/guarantees.md
+          - reference/members.md
+          - reference/backups.md
+          - reference/restores.md
+          - reference/operations.md
+          - reference/migration.md
+          - reference/deployment.md
+          - reference/permissions.md
+          - reference/compatibility.md
+          - Operator chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
+          - Cluster chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-cluster
+      - Releases: [release-notes/v0.1.0.md, release-notes/upgrading.md]
+  - For contributors:
+      - Design:
+          - architecture/README.md
+          - architecture/rules.md
+          - architecture/backup.md
+          - architecture/formats.md
+          - architecture/decisions.md
+      - Develop:
+          - Contributing: https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/main/CONTRIBUTING.md
+          - development/testing.md
+          - development/benchmarks.md
+          - development/releases.md
