@@ -162,3 +162,15 @@ func TestDocs_FragmentsAreValuesOfTheClusterChart(t *testing.T) {
 		}
 	}
 }
+
+func TestDocs_ChartRejectsTheExampleOfItsREADME(t *testing.T) {
+	readme := string(readFile(t, root+"/charts/etcd-cluster/README.md"))
+	blocks := regexp.MustCompile("(?s)```yaml\netcd:\n(.*?)```").FindAllStringSubmatch(readme, -1)
+	if len(blocks) != 2 {
+		t.Fatalf("found %d blocks for a sub-chart, want the values and the edit", len(blocks))
+	}
+	edit := regexp.MustCompile(`(?m)^  `).ReplaceAllString(blocks[1][1], "")
+	if output, err := helmTemplateOf(t, blocks[0][1]); err == nil || !strings.Contains(output, edit) {
+		t.Errorf("want an error with the edit\n%s\ngot %v: %s", edit, err, output)
+	}
+}
