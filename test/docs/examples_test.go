@@ -20,7 +20,7 @@ var (
 func TestExamples_ChangeOnlyTheirSubject(t *testing.T) {
 	subjects := map[string][]string{
 		"version": {"Upgrade etcd", "Images"},
-		"store":   {"Schedule backups", "Total loss"},
+		"store":   {"Schedule backups", "Total loss", "Rook and Ceph"},
 	}
 	patches := 0
 	for _, page := range pages(t, "docs") {
