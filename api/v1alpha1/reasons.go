@@ -1,6 +1,8 @@
 package v1alpha1
 
 // The reasons of conditions and events. conditions.go explains how the reference is generated from these comments.
+// A reason of an incident needs a paragraph that starts with "Remedy:", unless it has the runbook of an alert. It is
+// documented in docs/incidents.md.
 
 // Reasons of work in progress.
 const (
@@ -119,179 +121,325 @@ const (
 	// Event only: the API server rejects the status of a cluster, backup or restore, so the status is outdated.
 	// The message has the error. See docs/troubleshooting.md#the-status-is-rejected.
 	ReasonStatusRejected = "StatusRejected"
-	// Too few members are healthy. See docs/troubleshooting.md#quorum-is-lost.
+	// Too few members are healthy, so writes fail.
+	//
+	// Remedy: Do not delete PVCs. See docs/disaster-recovery.md#bring-members-back.
 	ReasonQuorumLost = "QuorumLost"
 	// The cluster has a quorum, but no pod is ready, so the client Service has no endpoints. This is normal for a moment during
 	// creation.
+	//
+	// Remedy: Run `kubectl describe pod demo-1-0`, and check its node, its sidecars and its probes. See
+	// docs/troubleshooting.md#liveness-probe-failed-readiness-probe-failed.
 	ReasonNoReadyMember = "NoReadyMember"
-	// The client Service does not exist. The operator creates it again; the message shows what prevents that.
+	// The client Service does not exist.
+	//
+	// Remedy: Fix the cause in the message.
 	ReasonClientServiceMissing = "ClientServiceMissing"
-	// A member is running, but does not respond to the operator on port 2379. Check its log, its load and the NetworkPolicies
-	// (docs/access-control.md#networkpolicy).
+	// A member is running, but does not respond to the operator on port 2379.
+	//
+	// Remedy: Check its log, its load and the NetworkPolicies. See docs/access-control.md#ports.
 	ReasonNotAnswering = "NotAnswering"
-	// A member has no running pod. If this persists, check its node.
+	// A member has no running pod.
+	//
+	// Remedy: Run `kubectl describe pod demo-1-0`, and check its node, its sidecars and its probes. See
+	// docs/troubleshooting.md#liveness-probe-failed-readiness-probe-failed.
 	ReasonMemberDown = "MemberDown"
-	// A member has no leader, or reports errors. Check its log.
+	// A member has no leader, or reports errors.
+	//
+	// Remedy: Check its log. See docs/troubleshooting.md#a-members-log-has-an-error.
 	ReasonMemberUnhealthy = "MemberUnhealthy"
-	// Running members cannot reach each other. The message shows which ones, and whether a majority is available. Check the network
-	// between their nodes, DNS and NetworkPolicies (docs/access-control.md#networkpolicy). A hung process has the same symptom.
+	// Running members cannot reach each other, or a process hangs. The message shows which ones, and whether a majority
+	// is available. They may still serve clients, so they are not replaced.
+	//
+	// Remedy: Check the network between their nodes, DNS and NetworkPolicies. See
+	// docs/troubleshooting.md#network-partitions.
 	ReasonPeersCutOff = "PeersCutOff"
 	// A member's node was deleted or is not ready. The message shows when the member will be replaced.
+	//
+	// Remedy: Recover the node, or see docs/troubleshooting.md#a-node-is-lost.
 	ReasonNodeGone = "NodeGone"
 	// A member is being replaced because the annotation `etcd.etcd.io/replace-members` lists it.
 	ReasonReplacementAsked = "ReplacementAsked"
-	// A member lost its volume. The operator replaces it if the other members have a quorum. In a single-member cluster, restore
-	// the volume, or import its database file.
+	// A member lost its volume.
+	//
+	// Remedy: None if the other members have a quorum. Otherwise see docs/disaster-recovery.md#bring-members-back. In a
+	// single-member cluster, restore the volume, or import its database file.
 	ReasonVolumeLost = "VolumeLost"
-	// etcd found no WAL on a member's volume, although the member had data. See `VolumeLost`.
+	// etcd found no WAL on a member's volume, although the member had data.
+	//
+	// Remedy: As for `VolumeLost`.
 	ReasonVolumeEmpty = "VolumeEmpty"
-	// A member's data is corrupt. See `VolumeLost`.
+	// A member's data is corrupt.
+	//
+	// Remedy: As for `VolumeLost`: see docs/incidents.md#volume.
 	ReasonDataCorrupt = "DataCorrupt"
-	// A member's volume contains the data of another etcd cluster. See `VolumeLost`. The PVC is retained.
+	// A member's volume contains the data of another etcd cluster. The PVC is retained.
+	//
+	// Remedy: As for `VolumeLost`: see docs/incidents.md#volume.
 	ReasonClusterIDMismatch = "ClusterIDMismatch"
-	// A member was removed from etcd's member list outside the operator. See `VolumeLost`.
+	// A member was removed from etcd's member list outside the operator.
+	//
+	// Remedy: Stop what removed it. Without a quorum, see docs/disaster-recovery.md#bring-members-back.
 	ReasonMemberRemoved = "MemberRemoved"
-	// A member's data has diverged from the others. It is replaced if a majority agrees. Otherwise see
-	// docs/troubleshooting.md#data-differs.
+	// A member's data has diverged from the others.
+	//
+	// Remedy: Do not delete PVCs. If no majority agrees, see docs/troubleshooting.md#data-differs.
 	ReasonDataDiffers = "DataDiffers"
 )
 
 // Reasons of problems.
 const (
-	// The source cannot be joined with this spec. Fix the cause in the message, or migrate with a mirror. See docs/migration.md.
+	// The source cannot be joined with this spec.
+	//
+	// Remedy: Fix the cause in the message, or migrate with a mirror. See docs/migration.md#with-a-mirror.
 	ReasonMigrationRefused = "MigrationRefused"
-	// A member of the migration's source is unhealthy. Repair it, or remove it with `etcdctl member remove`.
+	// A member of the migration's source is unhealthy.
+	//
+	// Remedy: Repair it, or remove it with `etcdctl member remove`. See docs/migration.md#by-joining.
 	ReasonSourceUnhealthy = "SourceUnhealthy"
-	// The source of an unconfirmed migration no longer has a majority of the voters. Stop what changes its members, such as another operator, then confirm or abort.
+	// The source of an unconfirmed migration no longer has a majority of the voters.
+	//
+	// Remedy: Stop what changes its members, such as another operator. Then confirm the migration, or see
+	// docs/migration.md#abort.
 	ReasonSourceMajorityLost = "SourceMajorityLost"
-	// The image cannot be pulled. Correct `version`, `repository` or `imagePullSecrets`.
+	// The image cannot be pulled.
+	//
+	// Remedy: Correct `version`, `repository` or `imagePullSecrets`. See docs/configuration.md#images.
 	ReasonImagePullFailed = "ImagePullFailed"
 	// The image contains a different minor version of etcd than `version`. The rolling update stops until the two match.
+	//
+	// Remedy: Correct the image or `version`. See docs/configuration.md#images.
 	ReasonImageVersionDiffers = "ImageVersionDiffers"
-	// A ConfigMap, Secret or key is missing, or the runtime rejects the container. Create the missing object, or correct
-	// `podTemplate`.
+	// A ConfigMap, Secret or key is missing, or the runtime rejects the container.
+	//
+	// Remedy: Create the missing object, or correct `podTemplate`.
 	ReasonContainerConfigError = "ContainerConfigError"
 	// etcd keeps exiting. The message has its last log lines. Common causes are a setting in `spec.config` and too little memory.
+	//
+	// Remedy: Read the message and `kubectl logs demo-1-0 --previous`. See docs/troubleshooting.md#crashloopbackoff,
+	// docs/troubleshooting.md#oomkilled, or for `permission denied on its volume`
+	// docs/troubleshooting.md#cannot-access-data-directory-permission-denied.
 	ReasonCrashLooping = "CrashLooping"
-	// etcd is healthy, but another container or a readiness gate keeps its pod out of the client Service. The member is not replaced. See
+	// etcd is healthy, but another container or a readiness gate keeps its pod out of the client Service. The member is
+	// not replaced.
+	//
+	// Remedy: Repair the container or gate in the message. See
 	// docs/troubleshooting.md#a-sidecar-keeps-a-pod-from-being-ready.
 	ReasonPodNotReady = "PodNotReady"
-	// The regular comparison of the members' data has failed twice in a row. It does not affect `Ready`. See
-	// docs/troubleshooting.md#the-data-check-keeps-failing.
+	// The regular comparison of the members' data has failed twice in a row. The members still serve clients, and it
+	// does not affect `Ready`.
+	//
+	// Remedy: See docs/troubleshooting.md#the-data-check-keeps-failing.
 	ReasonDataCheckFailing = "DataCheckFailing"
-	// A member keeps receiving snapshots without catching up. Pause or reduce writes until it has. See docs/troubleshooting.md#a-member-keeps-receiving-snapshots.
+	// A member keeps receiving snapshots without catching up.
+	//
+	// Remedy: Pause or reduce writes until it has caught up. See
+	// docs/troubleshooting.md#a-member-keeps-receiving-snapshots.
 	ReasonSnapshotsRepeat = "SnapshotsRepeat"
-	// A member's disk is much slower than the others', or slow enough to cause leader elections. See docs/troubleshooting.md#a-disk-is-slow.
+	// A member's disk is much slower than the others', or slow enough to cause leader elections.
+	//
+	// Remedy: See docs/troubleshooting.md#a-disk-is-slow.
 	ReasonSlowDisk = "SlowDisk"
-	// A member's disk completes no writes. The member is replaced after `healing.memberUnhealthyAfter`. See docs/troubleshooting.md#a-disk-is-slow.
+	// A member's disk completes no writes.
+	//
+	// Remedy: See docs/troubleshooting.md#a-disk-is-slow.
 	ReasonDiskStalled = "DiskStalled"
 	// The etcd version has known data or security faults. The message names them, and the patch to set in `version`.
 	ReasonKnownFaults = "KnownFaults"
-	// The clocks of the members or the operator differ, which affects certificates and tokens. Synchronize them with NTP.
+	// The clocks of the members or the operator differ, which affects certificates and tokens.
+	//
+	// Remedy: Check NTP on the nodes of the members and of the operator.
 	ReasonClockDiffers = "ClockDiffers"
-	// A volume is full. Increase `storage.size`, or `storage.wal.size` for the WAL.
+	// A volume is full.
+	//
+	// Remedy: Increase `storage.size`, or `storage.wal.size` for the WAL. See docs/storage.md#change-volumes.
 	ReasonDiskFull = "DiskFull"
-	// A pod cannot be scheduled. Correct `podTemplate`, or add nodes.
+	// A pod cannot be scheduled.
+	//
+	// Remedy: Add a node, lower the requests in `podTemplate`, or relax the placement: see
+	// docs/production.md#placement. If the message is about volumes, see docs/storage.md#static-persistentvolumes.
 	ReasonUnschedulable = "Unschedulable"
-	// A PVC is pending because its StorageClass is missing. Set `storage.storageClassName`.
+	// A PVC is pending because its StorageClass is missing.
+	//
+	// Remedy: Set `storage.storageClassName`, create the class, or see docs/storage.md#static-persistentvolumes.
 	ReasonStorageClassMissing = "StorageClassMissing"
-	// A PVC that a pod still uses was deleted, and its data will be lost when the pod stops. Replace the member first, as the
-	// message describes. Without a quorum, first set the reclaim policy of its PersistentVolume to `Retain`.
+	// A PVC that a pod still uses was deleted, and its data will be lost when the pod stops.
+	//
+	// Remedy: Do not stop the pod. Replace the member, as the message describes: see
+	// docs/operations.md#replace-a-member. Without a quorum, first set the reclaim policy of its PersistentVolume to
+	// `Retain`.
 	ReasonClaimDeleted = "ClaimDeleted"
-	// A PVC is pending. Run `kubectl describe pvc` to see the provisioner's error.
+	// A PVC is pending.
+	//
+	// Remedy: `kubectl describe persistentvolumeclaims` shows the cause. Fix the provisioner. Without one, see
+	// docs/storage.md#static-persistentvolumes.
 	ReasonVolumePending = "VolumePending"
-	// A volume cannot be attached to the member's node. The message has the driver's error. If the disk was deleted, replace the member.
+	// A volume cannot be attached to the member's node. The message has the driver's error.
+	//
+	// Remedy: See docs/troubleshooting.md#multi-attach-error-for-volume-failedattachvolume. If the disk was deleted,
+	// see docs/operations.md#replace-a-member.
 	ReasonVolumeAttachFailed = "VolumeAttachFailed"
-	// A volume cannot be expanded. The message has the driver's error: see docs/reference/members.md#volume-expansion.
+	// A volume cannot be expanded.
+	//
+	// Remedy: Fix the driver's error in the message, or replace the member. See
+	// docs/reference/members.md#volume-expansion.
 	ReasonVolumeExpansionFailed = "VolumeExpansionFailed"
-	// A ResourceQuota rejects the pod. Increase the quota, set the requests and limits that it requires
-	// (docs/configuration.md#pods), or create a quota for the pod's priority class (docs/production.md).
+	// A ResourceQuota rejects the pod.
+	//
+	// Remedy: Increase the quota, set the requests and limits that it requires (docs/configuration.md#pods), or create
+	// a quota for the pod's priority class (docs/production.md).
 	ReasonQuotaExceeded = "QuotaExceeded"
-	// An admission webhook rejects the pod. The message has its error.
+	// An admission webhook rejects the pod.
+	//
+	// Remedy: Satisfy the policy in the message. See docs/troubleshooting.md#a-restart-is-blocked.
 	ReasonPodRefused = "PodRefused"
-	// A member is not restarted, because its new pod would be rejected or could not reach its volumes. It keeps serving. See
-	// docs/troubleshooting.md#a-restart-is-blocked.
+	// A member is not restarted, because its new pod would be rejected or could not reach its volumes. It keeps
+	// serving.
+	//
+	// Remedy: See docs/troubleshooting.md#a-restart-is-blocked.
 	ReasonRestartBlocked = "RestartBlocked"
-	// etcd lists a member that the operator did not add. Remove it. See docs/troubleshooting.md#a-foreign-member-is-listed.
+	// etcd lists a member that the operator did not add.
+	//
+	// Remedy: Remove it. See docs/troubleshooting.md#a-foreign-member-is-listed.
 	ReasonForeignMember = "ForeignMember"
-	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join. Revert it with the command in the
-	// message.
+	// A member's peer URL was changed with `etcdctl member update`, so new members cannot join.
+	//
+	// Remedy: Revert it with the command in the message.
 	ReasonPeerURLChanged = "PeerURLChanged"
-	// The database does not fit in `quota-backend-bytes` of `spec.config`, so members keep a larger quota. It does not affect `Ready`.
-	// See docs/storage.md#quota.
+	// The database does not fit in `quota-backend-bytes` of `spec.config`, so members keep a larger quota. It does not
+	// affect `Ready`.
+	//
+	// Remedy: Raise the quota, or shrink the database. See docs/storage.md#quota.
 	ReasonQuotaTooSmall = "QuotaTooSmall"
-	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept: see
-	// docs/troubleshooting.md#members-were-dropped.
+	// Voters were dropped from etcd's member list without a majority, and writes may be missing. Their PVCs are kept.
+	//
+	// Remedy: Choose a side. See docs/troubleshooting.md#members-were-dropped.
 	ReasonRemovalUnconfirmed = "RemovalUnconfirmed"
-	// etcd raised `NOSPACE` or `CORRUPT`, and rejects writes. See docs/troubleshooting.md#an-alarm-is-raised.
+	// etcd raised `NOSPACE` or `CORRUPT`, and rejects writes.
+	//
+	// Remedy: See docs/troubleshooting.md#an-alarm-is-raised.
 	ReasonAlarmRaised = "AlarmRaised"
-	// A database has reached 80 % of its quota. See docs/operations.md#when-the-database-fills.
+	// A database has reached 80 % of its quota.
+	//
+	// Remedy: Find the cause with `kubectl etcd usage demo`, then compact the database or raise the quota. See
+	// docs/operations.md#when-the-database-fills.
 	ReasonDatabaseFilling = "DatabaseFilling"
 	// A database has reached its quota, and etcd rejects writes. See docs/operations.md#clear-nospace.
 	ReasonDatabaseFull = "DatabaseFull"
-	// The volume will be full before the database reaches its quota. Increase `storage.size`. See docs/storage.md#quota.
+	// The volume will be full before the database reaches its quota.
+	//
+	// Remedy: Increase `storage.size`. See docs/storage.md#quota.
 	ReasonVolumeTooSmall = "VolumeTooSmall"
-	// A restore in place would not fit beside the current data. Increase `storage.size` to the size in the message.
+	// A restore in place would not fit beside the current data.
+	//
+	// Remedy: Increase `storage.size` to the size in the message. See docs/storage.md#change-volumes.
 	ReasonNoSpaceToRestore = "NoSpaceToRestore"
-	// The volume has no space for the copy of the database that defragmentation needs. Increase `storage.size`.
+	// The volume has no space for the copy of the database that defragmentation needs.
+	//
+	// Remedy: Increase `storage.size`. See docs/storage.md#change-volumes.
 	ReasonNoRoomToDefragment = "NoRoomToDefragment"
 	// Event only: a defragmentation did not shrink the database of a member, which keeps running. The message has the cause.
 	ReasonDefragmentationFailed = "DefragmentationFailed"
-	// A maintenance window, or the annotation `etcd.etcd.io/maintenance-until`, is invalid. Correct it.
+	// A maintenance window, or the annotation `etcd.etcd.io/maintenance-until`, is invalid.
+	//
+	// Remedy: Correct it. See docs/fleet.md#maintenance-windows.
 	ReasonWindowInvalid = "WindowInvalid"
 	// `maintenance.onNodeDrain` is `Replace`, but the operator lacks the RBAC permission to list nodes.
+	//
+	// Remedy: Grant that permission. See docs/reference/permissions.md.
 	ReasonNodesForbidden = "NodesForbidden"
-	// A certificate was not renewed in time. Fix its source if the message names one, unset `spec.paused`, or check the operator's
-	// log.
+	// A certificate was not renewed in time.
+	//
+	// Remedy: Fix its source if the message names one, or unset `spec.paused`. Otherwise check the operator's log, and
+	// that it may write Secrets.
 	ReasonCertificateExpiring = "CertificateExpiring"
-	// A certificate or CA has expired. The message names its Secret and the remedy. See docs/tls.md#expired-certificates.
+	// A certificate or CA has expired. The message names its Secret.
+	//
+	// Remedy: Follow the message. See docs/tls.md#expired-certificates.
 	ReasonCertificateExpired = "CertificateExpired"
-	// A certificate is not valid yet by the operator's clock. Synchronize the clocks, or wait until the time in the message.
+	// A certificate is not valid yet by the operator's clock.
+	//
+	// Remedy: Check NTP on the nodes of the members and of the operator, or wait until the time in the message.
 	ReasonCertificateNotYetValid = "CertificateNotYetValid"
-	// cert-manager or your Secret provides no usable certificate. See docs/tls.md#use-cert-manager.
+	// cert-manager or your Secret provides no usable certificate.
+	//
+	// Remedy: Fix the issuer (docs/tls.md#use-cert-manager) or the Secret (docs/tls.md#use-your-own-certificates).
 	ReasonCertificateSourceNotReady = "CertificateSourceNotReady"
-	// The certificates cannot be renewed because their Secrets are lost. See docs/tls.md#lost-secrets.
+	// The certificates cannot be renewed because their Secrets are lost.
+	//
+	// Remedy: See docs/tls.md#lost-secrets.
 	ReasonCertificatesLost = "CertificatesLost"
-	// A password Secret or its key is missing. Create it, or see docs/access-control.md#lost-passwords.
+	// A password Secret or its key is missing.
+	//
+	// Remedy: Create it, or see docs/access-control.md#lost-passwords.
 	ReasonSecretMissing = "SecretMissing"
-	// etcd rejects the operator's login. See docs/access-control.md#lost-passwords.
+	// etcd rejects the operator's login.
+	//
+	// Remedy: Supply the password. See docs/access-control.md#lost-passwords.
 	ReasonLoginRefused = "LoginRefused"
-	// Authentication was enabled outside the operator. Set `spec.security.auth.mode` to `Enabled`.
+	// Authentication was enabled outside the operator.
+	//
+	// Remedy: Set `spec.security.auth.mode` to `Enabled`. See
+	// docs/access-control.md#enable-authentication-on-a-running-cluster.
 	ReasonAuthNotManaged = "AuthNotManaged"
-	// Clients need neither a certificate nor a password. Set `spec.security.auth.mode` to `Enabled`.
+	// Clients need neither a certificate nor a password.
+	//
+	// Remedy: Set `spec.security.auth.mode` to `Enabled`. See
+	// docs/access-control.md#enable-authentication-on-a-running-cluster.
 	ReasonOpenToAllClients = "OpenToAllClients"
-	// The data has another root password than the one that the operator has generated. It stays until you supply a password.
+	// The data has another root password than the one that the operator has generated, and keeps it.
+	//
+	// Remedy: Supply a password. See docs/access-control.md#lost-passwords.
 	ReasonRootPasswordUnknown = "RootPasswordUnknown"
-	// The password of a user with the role root has changed, but its earlier JWTs stay valid until you replace your own signing key.
+	// The password of a user with the role root has changed, but its earlier JWTs stay valid.
+	//
+	// Remedy: Replace your own signing key. See docs/access-control.md#passwords-of-users-with-the-role-root.
 	ReasonSigningKeyOutdated = "SigningKeyOutdated"
-	// An object that the cluster needs already exists and has another owner. Use another cluster name, or delete the object if it
-	// is unused.
+	// An object that the cluster needs already exists and has another owner.
+	//
+	// Remedy: Use another cluster name, or delete the object in the message if it is unused.
 	ReasonNameTaken = "NameTaken"
-	// PVCs or retained PVs of an earlier cluster with this name, of another etcd with this cluster's Service name, or copies of another cluster's PVCs
-	// already exist. The message names the way to their data, and the way to start empty.
+	// PVCs or retained PVs of an earlier cluster with this name, of another etcd with this cluster's Service name, or
+	// copies of another cluster's PVCs already exist.
+	//
+	// Remedy: The message explains how to continue with their data, and how to start empty.
 	ReasonDataVolumesExist = "DataVolumesExist"
-	// etcd cannot move directly from the running version to `version`. Set the version in the message.
+	// etcd cannot move directly from the running version to `version`.
+	//
+	// Remedy: Set the version in the message. See docs/operations.md#upgrade-etcd.
 	ReasonVersionHopRefused = "VersionHopRefused"
-	// The new volumes would be too small for the database. Request more space, or compact and defragment first
-	// (docs/operations.md#compaction).
+	// The new volumes would be too small for the database.
+	//
+	// Remedy: Request more space, or compact and defragment first. See docs/operations.md#compaction.
 	ReasonStorageChangeRefused = "StorageChangeRefused"
-	// Hibernation would lose the data, because it is stored in memory. Revert `size`.
+	// Hibernation would lose the data, because it is stored in memory.
+	//
+	// Remedy: Revert `size`. See docs/storage.md#in-memory-storage.
 	ReasonHibernationRefused = "HibernationRefused"
-	// Stopping for a restore would lose the data, because it is stored in memory. Remove the annotation `etcd.etcd.io/restore`.
+	// Stopping for a restore would lose the data, because it is stored in memory.
+	//
+	// Remedy: Remove the annotation `etcd.etcd.io/restore`. See docs/storage.md#in-memory-storage.
 	ReasonRestoreRefused = "RestoreRefused"
-	// A restore can still be rolled back, so changes to the members and users are deferred. Confirm it or roll it
-	// back (docs/restore.md).
+	// A restore can still be rolled back, so changes to the members and users are deferred.
+	//
+	// Remedy: Confirm the restore, or roll it back. See docs/restore.md#in-place.
 	ReasonRestoreInFlight = "RestoreInFlight"
 	// The restore of this cluster is blocked. The message has the cause.
+	//
+	// Remedy: See docs/troubleshooting.md#a-restore-does-not-finish.
 	//
 	// On an EtcdRestore: The restore has made no progress for a minute, or the API server rejects a request. See
 	// docs/troubleshooting.md#a-restore-does-not-finish.
 	ReasonRestoreBlocked = "RestoreBlocked"
 	// The restore of this cluster failed. The message has the cause.
 	//
+	// Remedy: See docs/troubleshooting.md#a-restore-does-not-finish.
+	//
 	// On an EtcdRestore: The restore failed, or the restored data does not match the backup. The message has the cause.
 	ReasonRestoreFailed = "RestoreFailed"
-	// The API server or etcd rejected a step. The message has the error. The operator retries at least every 30 seconds.
+	// The API server or etcd rejected a step.
+	//
+	// Remedy: Fix the error in the message, often a missing RBAC permission, a ResourceQuota or an admission policy.
 	ReasonStepFailed = "StepFailed"
 )
 
@@ -315,6 +463,8 @@ const (
 	// The test restore did not match the cluster's data. Do not rely on this backup.
 	ReasonContentDiffers = "ContentDiffers"
 	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/reference/backups.md#missing-backups.
+	//
+	// In BackedUp: A scheduled backup is no longer in the store.
 	ReasonDataMissing = "DataMissing"
 	// Event only: the operator could not check whether the backup is still in the store. It retries within an hour.
 	ReasonStoreCheckFailed = "StoreCheckFailed"
@@ -423,12 +573,16 @@ const (
 	ReasonNoEarlierData = "NoEarlierData"
 	// The cluster continues the data in the message.
 	ReasonContinued = "Continued"
-	// The store has data that the cluster does not continue. The message has the commands that restore or dismiss it, and says if a copy
-	// has run at the same time.
+	// The store has data that the cluster does not continue. The message reports whether a copy has run at the same
+	// time.
+	//
+	// Remedy: Restore or dismiss the data with the commands in the message. See docs/disaster-recovery.md#earlier-data.
 	ReasonEarlierDataFound = "EarlierDataFound"
 	// The earlier cluster has recently written to its archive. A new cluster waits until that has stopped.
 	ReasonEarlierClusterActive = "EarlierClusterActive"
 	// The store, its newest data or the private key cannot be used, or the store has not recorded a restore. The operator retries.
+	//
+	// Remedy: Correct the store, its credentials or the private key, as the message describes. See docs/stores.md.
 	ReasonStoreUnusable = "StoreUnusable"
 )
 
@@ -474,7 +628,7 @@ const (
 const (
 	// The private key matches one of the recipients.
 	ReasonKeyMatches = "KeyMatches"
-	// The Secret is missing, or has no private key for any recipient. Correct the Secret or `spec.backup.encryption`.
+	// The Secret is missing, or has no private key for any recipient.
 	ReasonKeyUnusable = "KeyUnusable"
 )
 
@@ -490,7 +644,8 @@ const (
 	ReasonDrillSucceeded = "DrillSucceeded"
 	// The last drill failed, so a real restore would probably fail too. The message has the cause.
 	ReasonDrillFailed = "DrillFailed"
-	// Two scheduled drills in a row could not start. The message has the cause.
+	// Two scheduled drills in a row could not start, and the second has missed its deadline: 4 hours, plus time for
+	// transferring the data. The message has the cause.
 	ReasonDrillOverdue = "DrillOverdue"
 )
 

@@ -21,6 +21,9 @@ var (
 	otherTable = regexp.MustCompile(`^(?:On|In) ((?:an )?\w+): (.*)`)
 )
 
+// remedies names the table of the paragraphs that start with "Remedy:".
+const remedies = "remedies"
+
 // TestConstantsReference generates a table for each group of constants. The comment of the group names the table.
 func TestConstantsReference(t *testing.T) {
 	for page, files := range map[string][]string{
@@ -33,8 +36,13 @@ func TestConstantsReference(t *testing.T) {
 			if len(tables) == 0 {
 				t.Errorf("%s has no documented group of constants for %s", file, page)
 			}
+			delete(tables, remedies)
 			for _, name := range slices.Sorted(maps.Keys(tables)) {
-				reference.Check(t, page, name, slices.Insert(tables[name], 0, []string{"name", "meaning"}))
+				rows := [][]string{{"name", "meaning"}}
+				for _, row := range linkIncidentReasons(name, tables[name]) {
+					rows = append(rows, []string{row[0], pagesInComments.ReplaceAllString(row[1], "[$1](../$1$2)")})
+				}
+				reference.Check(t, page, name, rows)
 			}
 		}
 	}
@@ -66,8 +74,10 @@ func constantTables(t *testing.T, path string) map[string][][]string {
 			}
 			defined[value] = true
 			for paragraph := range strings.SplitSeq(constant.Doc.Text(), "\n\n") {
-				meaning := pagesInComments.ReplaceAllString(strings.Join(strings.Fields(paragraph), " "), "[$1](../$1$2)")
-				if other := otherTable.FindStringSubmatch(meaning); other != nil {
+				meaning := strings.Join(strings.Fields(paragraph), " ")
+				if remedy, is := strings.CutPrefix(meaning, "Remedy: "); is {
+					tables[remedies] = append(tables[remedies], []string{"`" + value + "`", remedy})
+				} else if other := otherTable.FindStringSubmatch(meaning); other != nil {
 					name := strings.Fields(table)[0] + " of " + other[1]
 					shared[name] = append(shared[name], []string{"`" + value + "`", other[2]})
 				} else {

@@ -73,8 +73,7 @@ func anchors(t *testing.T, page string) map[string]bool {
 	t.Helper()
 	found := map[string]bool{}
 	for _, match := range headings.FindAllStringSubmatch(codeBlocks.ReplaceAllString(read(t, page), ""), -1) {
-		text := strings.ToLower(linkTarget.ReplaceAllString(match[1], "]"))
-		anchor := strings.ReplaceAll(notInAnchors.ReplaceAllString(text, ""), " ", "-")
+		anchor := anchorOf(match[1])
 		unique := anchor
 		for i := 1; found[unique]; i++ {
 			unique = fmt.Sprintf("%s-%d", anchor, i)
@@ -82,6 +81,12 @@ func anchors(t *testing.T, page string) map[string]bool {
 		found[unique] = true
 	}
 	return found
+}
+
+// anchorOf returns the anchor of a heading that is unique on its page.
+func anchorOf(heading string) string {
+	text := strings.ToLower(linkTarget.ReplaceAllString(heading, "]"))
+	return strings.ReplaceAll(notInAnchors.ReplaceAllString(text, ""), " ", "-")
 }
 
 // TestLinks: every link to a file of the repository, and to a heading of a page, leads there.
