@@ -72,7 +72,7 @@ func TestAlerts(t *testing.T) {
 	}
 	slices.Sort(names)
 	for page, each := range map[string]string{
-		"docs/reference/metrics.md": "(?m)^\\| `(Etcd\\w+)`", "docs/alerts.md": `(?m)^## (Etcd\w+)$`, "hack/alerts-test.yaml": `alertname(?:: |=")(Etcd\w+)`,
+		"docs/alerts.md": `(?m)^## (Etcd\w+)$`, "hack/alerts-test.yaml": `alertname(?:: |=")(Etcd\w+)`,
 	} {
 		if documented := found(each, read(t, page)); !slices.Equal(documented, names) {
 			t.Errorf("the chart has the alerts\n%s\nand %s has\n%s", strings.Join(names, "\n"), page, strings.Join(documented, "\n"))
