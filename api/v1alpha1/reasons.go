@@ -104,7 +104,7 @@ const (
 	ReasonFinalBackupSkipped = "FinalBackupSkipped"
 	// Event only: a member was defragmented. The message shows the space released.
 	ReasonDefragmented = "Defragmented"
-	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/reference/members.md#revoked-tokens.
+	// Event only: users or roles are changing, so etcd rejects all earlier JWTs. See docs/access-control.md#tokens.
 	ReasonTokensRevoked = "TokensRevoked"
 	// Event only: a Secret's copy of the root password differed from its source, and is replaced. The message names the
 	// source, where you can change the password.
