@@ -64,3 +64,26 @@ func TestScraping(t *testing.T) {
 		}
 	}
 }
+
+// TestMonitoring_EnablesValuesOfTheChart checks that the page's fragment of values names only values that exist.
+func TestMonitoring_EnablesValuesOfTheChart(t *testing.T) {
+	found := regexp.MustCompile("(?s)\n```yaml\n(metrics:.*?)\n```\n").FindStringSubmatch(read(t, "docs/monitoring.md"))
+	if found == nil {
+		t.Fatal("the page has no fragment of values")
+	}
+	var fragment struct{ Metrics map[string]map[string]bool }
+	if err := yaml.Unmarshal([]byte(found[1]), &fragment); err != nil {
+		t.Fatal(err)
+	}
+	var chart struct{ Metrics map[string]map[string]any }
+	if err := yaml.Unmarshal([]byte(read(t, "charts/etcd-operator/values.yaml")), &chart); err != nil {
+		t.Fatal(err)
+	}
+	for group, values := range fragment.Metrics {
+		for name := range values {
+			if _, is := chart.Metrics[group][name].(bool); !is {
+				t.Errorf("the chart has no boolean value metrics.%s.%s", group, name)
+			}
+		}
+	}
+}
