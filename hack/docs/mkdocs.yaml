@@ -67,7 +67,7 @@ nav:
           - reference/compatibility.md
           - Operator chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-operator
           - Cluster chart: https://github.com/etcd-k8s-operator/etcd-k8s-operator/tree/main/charts/etcd-cluster
-      - Releases: [release-notes/v0.1.0.md, release-notes/upgrading.md]
+      - Releases: [release-notes/v0.1.0.md, release-notes/upgrading.md, release-notes/earlier-builds.md]
   - For contributors:
       - Design:
           - architecture/README.md
