@@ -26,7 +26,7 @@ func patroniExample() (cluster v1alpha1.EtcdCluster, config string) {
 	page, err := os.ReadFile("../../docs/patroni.md")
 	Expect(err).NotTo(HaveOccurred())
 	_, section, _ := strings.Cut(string(page), "\n## Connect Patroni\n")
-	blocks := regexp.MustCompile("(?s)(?:<<EOF|```yaml)\n(.*?)(?:EOF\n)?```").FindAllStringSubmatch(section, 2)
+	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, 2)
 	Expect(blocks).To(HaveLen(2))
 	Expect(yaml.UnmarshalStrict([]byte(blocks[0][1]), &cluster)).To(Succeed())
 	return cluster, blocks[1][1]

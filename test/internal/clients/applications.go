@@ -101,7 +101,8 @@ func (t Target) startAPIServer() *Connection {
 
 // startPatroni writes through Patroni's dynamic configuration. Its lease has its default of 30 s.
 func (t Target) startPatroni() *Connection {
-	withoutLogin := regexp.MustCompile(`(?m)^ +(username|password):.*\n`).ReplaceAllString(t.example(Patroni, "yaml", "/etc/etcd-tls"), "")
+	config := t.example("Configure Patroni", "yaml", "/etc/etcd-tls")
+	withoutLogin := regexp.MustCompile(`(?m)^ +(username|password):.*\n`).ReplaceAllString(config, "")
 	patroni := t.StartPatroni(withoutLogin, t.Name+"-client-tls")
 	t.mount(patroni.Dir())
 	patroni.WaitPrimary(2 * time.Minute)
