@@ -54,7 +54,7 @@ var ownPatches = regexp.MustCompile(`kubectl .*\bpatch etcd(cluster|backup|resto
 // TestTaskPages_ShowFragmentsInsteadOfPatches keeps the manual from teaching users to bypass Git and Helm.
 func TestTaskPages_ShowFragmentsInsteadOfPatches(t *testing.T) {
 	emergencies := []string{"alerts.md", "disaster-recovery.md", "gitops.md", "incidents.md", "troubleshooting.md"}
-	exempt := append([]string{"quickstart.md", "monitoring.md", "patroni.md"}, emergencies...)
+	exempt := append([]string{"quickstart.md"}, emergencies...)
 	for _, page := range pages(t, "docs") {
 		if filepath.Dir(page) != "docs" || slices.Contains(exempt, filepath.Base(page)) {
 			continue
