@@ -50,6 +50,7 @@ nav:
       - Get started: [README.md, quickstart.md, installation.md, production.md]
       - Run: [configuration.md, connecting.md, kamaji.md, patroni.md, operations.md, fleet.md, storage.md, tls.md, access-control.md, monitoring.md, gitops.md, kubectl-etcd.md]
       - Protect data: [backup.md, stores.md, restore.md, undo.md, undelete.md, migration.md]
+      - Recipes: [recipes/staging-copy.md, recipes/password-change.md, recipes/restore-audit.md]
       - Fix problems: [troubleshooting.md, alerts.md, incidents.md, disaster-recovery.md]
       - Reference:
           - reference/api.md
