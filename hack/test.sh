@@ -20,6 +20,8 @@ read -r -a flags <<<"${GOTESTFLAGS:-}"
 # The race detector needs cgo. Third-party binaries are still built without it.
 cgo=$CGO_ENABLED
 [[ " ${flags[*]} " != *" -race "* ]] || cgo=1
+# With the operator's build tag, the tests reuse the packages that were compiled for it.
+tag=grpcnotrace
 skipped=build/skipped.txt
 measured=./api/...,./internal/...,./cmd/...
 
@@ -31,10 +33,13 @@ go_test() {
   local kind=$1 packages=$2 selected
   shift 2
   mapfile -t selected < <(set_flag "$kind")
-  [[ ${TEST_SET:-} != short ]] || selected+=(-short)
+  if [[ ${TEST_SET:-} == short ]]; then
+    selected+=(-short)
+    local -x GOGC=400
+  fi
   CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind${variant:+-$variant}.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
-    -vet=off -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
+    -vet=off -tags "$tag" -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
 }
 
 # covered KIND PACKAGES ARGUMENT...: the same; leaves coverage data in build/coverage/KIND if "coverage" was asked for.
@@ -110,7 +115,7 @@ build_short() {
   hack/build.sh etcd/3.6 versitygw || return 1
   [[ $coverage == no && ${#flags[@]} == 0 ]] || return 0 # With other flags, go test would compile them again.
   echo "==> compiling the tests"
-  packages_with_tests . | GOMAXPROCS=1 GOGC=off GOMEMLIMIT=800MiB xargs go list -p $(($(nproc) + 1)) -export -test >/dev/null
+  packages_with_tests . | GOMAXPROCS=1 GOGC=off GOMEMLIMIT=800MiB xargs go list -p $(($(nproc) + 1)) -tags "$tag" -export -test >/dev/null
 }
 
 # build KIND: builds and installs the tools of a kind. The scripts of the other kinds do that themselves.

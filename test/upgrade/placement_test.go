@@ -14,6 +14,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // renderYAML renders the cluster demo with one member. values are fields of a YAML map, with ~/ for app.kubernetes.io/.
@@ -70,6 +71,7 @@ func TestClusterChart_RefusesOnlySelectorsThatMissTheMembers(t *testing.T) {
 	} {
 		rule := fmt.Sprintf(c.rule, c.selector)
 		t.Run(rule, func(t *testing.T) {
+			skip.UnlessSampled(t)
 			t.Parallel()
 			moved, problem := renderYAML("spec: {podTemplate: {spec: {" + rule + "}}}")
 			if problem != "" {

@@ -19,6 +19,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/breaks"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/repository"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // recording is the content of a release's generated.json.zst.
@@ -46,6 +47,8 @@ func TestUpgrade_ChangesOnlyWhatIsIntended(t *testing.T) {
 	if len(recorded.Clusters) < clusterCases || len(recorded.Charts) < chartCases {
 		t.Fatalf("the recording has only %d clusters and %d sets of values", len(recorded.Clusters), len(recorded.Charts))
 	}
+	recorded.Clusters = recorded.Clusters[:skip.Cases(t, len(recorded.Clusters))]
+	recorded.Charts = recorded.Charts[:skip.Cases(t, len(recorded.Charts))]
 	ofClusters, ofCharts := make([][]string, len(recorded.Clusters)), make([][]string, len(recorded.Charts))
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
@@ -64,7 +67,11 @@ func TestUpgrade_ChangesOnlyWhatIsIntended(t *testing.T) {
 		})
 	}
 	check(group.Wait())
-	for _, problem := range breaks.Of(t, "upgrade").Problems(slices.Concat(slices.Concat(ofClusters, ofCharts)...)) {
+	problems := breaks.Of(t, "upgrade").Problems
+	if testing.Short() {
+		problems = breaks.Of(t, "upgrade").Unannounced // A part of the cases does not show every announced difference.
+	}
+	for _, problem := range problems(slices.Concat(slices.Concat(ofClusters, ofCharts)...)) {
 		t.Error(problem)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // slowLeases responds as slowly as a busy leader on another node.
@@ -21,6 +22,7 @@ func (l slowLeases) TimeToLive(ctx context.Context, id clientv3.LeaseID, options
 }
 
 func TestArchiver_StoresTheTTLsOfManyNewLeases(t *testing.T) {
+	skip.IfShort(t, "writes thousands of keys or leases")
 	t.Parallel()
 	s, _ := volume(t)
 	m := newMember(t, "3.6")

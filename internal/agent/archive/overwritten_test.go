@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // recoveredWithout replays a target, with history or without, and starts etcd on it.
@@ -144,6 +145,7 @@ func (m *member) writtenOnce(t *testing.T) etcdtest.Data {
 
 // A cluster that has written more since the last base than its quota allows takes writes after it was recovered: it has compacted most of that, too.
 func TestMoreChangesThanTheQuota(t *testing.T) {
+	skip.IfShort(t, "writes thousands of keys or leases")
 	t.Parallel()
 	const quota = "--quota-backend-bytes=24000000"
 	s, _ := volume(t)

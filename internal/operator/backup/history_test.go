@@ -14,6 +14,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/schedule"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/seed"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // history is a cluster with a schedule, whose backups end as soon as they are created.
@@ -151,6 +152,9 @@ func TestRetention_OnlyTheScheduleShortensTheHistory(t *testing.T) {
 		"several ones": {v1alpha1.BackupRetention{KeepLast: 3, KeepDaily: 7, KeepWeekly: 4}, 14},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "several ones" {
+				skip.IfShort(t, "one case has several rules")
+			}
 			random := seed.Random(t)
 			for _, cron := range []string{"15 3 * * *", "0 */8 * * *"} {
 				calm, disturbed := newHistory(t, cron, test.retention), newHistory(t, cron, test.retention)
