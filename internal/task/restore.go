@@ -76,6 +76,8 @@ type Declared struct {
 	Cluster string   `json:"cluster"`
 	Users   []string `json:"users,omitempty"`
 	Roles   []string `json:"roles,omitempty"`
+	// WithoutPassword are the users that log in with a certificate. They lose any password that the restored data has.
+	WithoutPassword []string `json:"withoutPassword,omitempty"`
 }
 
 // Origin is where the data of a cluster comes from. By it the latest of that is told from what a restore has replaced.

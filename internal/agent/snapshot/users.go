@@ -19,10 +19,14 @@ var (
 	rolesBucket = []byte("authRoles")
 )
 
-// removedSince returns the users and roles that the spec had at the time of the backup and no longer has. The spec of a cluster with
-// another name does not show what was removed.
+// removedSince returns the users and roles that the spec had at the time of the backup and no longer has, and the users
+// that must have no password. The spec of a cluster with another name does not show what was removed.
 func removedSince(m Manifest, now *task.Declared) (removed task.Declared, err error) {
-	if now == nil || now.Cluster != m.Cluster.Name || len(m.Spec) == 0 {
+	if now == nil {
+		return removed, nil
+	}
+	removed.WithoutPassword = now.WithoutPassword
+	if now.Cluster != m.Cluster.Name || len(m.Spec) == 0 {
 		return removed, nil
 	}
 	var then struct {
@@ -53,10 +57,10 @@ func removedSince(m Manifest, now *task.Declared) (removed task.Declared, err er
 	return removed, nil
 }
 
-// deleteUsersAndRoles deletes users and roles from a database that no etcd has open. Like etcd, it also revokes the roles from the
-// remaining users. The auth revision stays, so the JWTs of those users remain valid.
+// deleteUsersAndRoles deletes users, roles and passwords from a database that no etcd has open. Like etcd, it also
+// revokes the roles from the remaining users. The auth revision stays, so the JWTs of those users remain valid.
 func deleteUsersAndRoles(database string, removed task.Declared) (err error) {
-	if len(removed.Users)+len(removed.Roles) == 0 {
+	if len(removed.Users)+len(removed.Roles)+len(removed.WithoutPassword) == 0 {
 		return nil
 	}
 	db, err := OpenSnapshot(database)
@@ -75,19 +79,25 @@ func deleteUsersAndRoles(database string, removed task.Declared) (err error) {
 		for _, name := range removed.Roles {
 			err = errors.Join(err, roles.Delete([]byte(name)))
 		}
-		return errors.Join(err, revokeRoles(users, removed.Roles))
+		return errors.Join(err, updateUsers(users, removed))
 	})
 }
 
-func revokeRoles(users *bbolt.Bucket, roles []string) error {
-	isRevoked := func(role string) bool { return slices.Contains(roles, role) }
+// updateUsers revokes the removed roles and passwords.
+func updateUsers(users *bbolt.Bucket, removed task.Declared) error {
+	isRevoked := func(role string) bool { return slices.Contains(removed.Roles, role) }
 	changed := map[string][]byte{} // A bucket must not change during ForEach.
 	err := users.ForEach(func(name, row []byte) (err error) {
 		var user authpb.User
 		if err := proto.Unmarshal(row, &user); err != nil {
 			return fmt.Errorf("reading user %s: %w", name, err)
 		}
-		if slices.ContainsFunc(user.Roles, isRevoked) {
+		losesPassword := slices.Contains(removed.WithoutPassword, string(name))
+		if losesPassword {
+			user.Password = nil
+			user.Options = &authpb.UserAddOptions{NoPassword: true}
+		}
+		if losesPassword || slices.ContainsFunc(user.Roles, isRevoked) {
 			user.Roles = slices.DeleteFunc(user.Roles, isRevoked)
 			changed[string(name)], err = proto.Marshal(&user)
 		}

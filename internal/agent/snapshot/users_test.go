@@ -9,6 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 )
 
 func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
@@ -55,5 +56,41 @@ func TestFill_DropsUsersAndRolesRemovedFromSpec(t *testing.T) {
 		if got := fmt.Sprintf("users %v, roles %v, granted %v", users.Users, roles.Roles, user.Roles); got != want {
 			t.Errorf("cluster %s has %s, want %s", cluster, got, want)
 		}
+	}
+}
+
+func TestFill_RemovesThePasswordOfACertificateUser(t *testing.T) {
+	for _, minor := range etcdtest.Minors {
+		t.Run(minor, func(t *testing.T) {
+			s, _ := volume(t)
+			source := startMember(t, minor, t.TempDir())
+			for _, name := range []string{"root", "web"} {
+				_, addErr := source.UserAdd(t.Context(), name, "secret")
+				_, grantErr := source.UserGrantRole(t.Context(), name, "root")
+				if err := errors.Join(addErr, grantErr); err != nil {
+					t.Fatal(err)
+				}
+			}
+			made := take(t, s, source.request("one"))
+			target := targets(t, source.programs)[0]
+			target.InitialCluster = map[string][]string{target.Member: target.InitialCluster[target.Member]}
+			target.Auth.Declared = &task.Declared{Cluster: "clone", WithoutPassword: []string{"web", "absent"}}
+			err := errors.Join(snapshot.Fill(t.Context(), s, made, "", target), snapshot.Swap(t.Context(), target))
+			if err != nil {
+				t.Fatal(err)
+			}
+			restored := startFilled(t, minor, []snapshot.Target{target})[0]
+			if user, err := restored.UserGet(t.Context(), "web"); err != nil || len(user.Roles) != 1 {
+				t.Fatalf("the user has lost its role: %v, %v", user, err)
+			}
+			if _, err := restored.AuthEnable(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			for name, want := range map[string]bool{"root": true, "web": false} {
+				if _, err := restored.Authenticate(t.Context(), name, "secret"); (err == nil) != want {
+					t.Errorf("logging in as %s: %v", name, err)
+				}
+			}
+		})
 	}
 }

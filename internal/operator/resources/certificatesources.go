@@ -25,6 +25,9 @@ func (c Cluster) DeclaredNames() *task.Declared {
 	names := &task.Declared{Cluster: c.Name}
 	for _, user := range c.Spec.Security.Auth.Users {
 		names.Users = append(names.Users, string(user.Name))
+		if user.PasswordSecret == nil && c.Spec.Security.Auth.Mode == v1alpha1.AuthEnabled {
+			names.WithoutPassword = append(names.WithoutPassword, string(user.Name))
+		}
 	}
 	for _, role := range c.Spec.Security.Auth.Roles {
 		names.Roles = append(names.Roles, string(role.Name))

@@ -90,6 +90,27 @@ func TestRestore_OfAnotherClusterGetsThePasswordsOfTheSecrets(t *testing.T) {
 	}
 }
 
+func TestRestore_GivesNoPasswordToACertificateUser(t *testing.T) {
+	t.Parallel()
+	s := newScene(t)
+	s.become(rootLogin)
+	s.operate()
+	store := s.store()
+	s.running(1, secured, authOn)
+	s.secures("authentication is enabled")
+	s.takes("app", "the app's", true)
+	s.backup("earlier", func(spec *v1alpha1.EtcdBackupSpec) { spec.Store = &store })
+	s.becomes("earlier", "Completed", "Complete", metav1.ConditionTrue)
+
+	s.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Security.Auth.Users[1].PasswordSecret = nil })
+	s.takes("app", "the app's", false)
+	s.secures("authentication is enabled")
+	s.restore("back", "earlier", skipSafety)
+	s.restoreIs("back", "Completed")
+	s.secures("authentication is enabled")
+	s.takes("app", "the app's", false)
+}
+
 // nothingOf waits until a deleted cluster and its PVCs are gone.
 func (s *scene) nothingOf(cluster *v1alpha1.EtcdCluster) {
 	s.Helper()
