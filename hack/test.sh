@@ -30,14 +30,15 @@ measured=./api/...,./internal/...,./cmd/...
 # go vet is left to the linter and to make vet, because it would analyze every dependency first.
 # A kind that runs several times sets $variant, which keeps their events apart.
 go_test() {
-  local kind=$1 packages=$2 selected
+  local kind=$1 packages=$2 selected hidden=none
   shift 2
   mapfile -t selected < <(set_flag "$kind")
   if [[ ${TEST_SET:-} == short ]]; then
     selected+=(-short)
     local -x GOGC=400
+    hidden=skipped # There are hundreds.
   fi
-  CGO_ENABLED=$cgo gotestsum --format standard-quiet --jsonfile "build/test/$kind${variant:+-$variant}.jsonl" \
+  CGO_ENABLED=$cgo gotestsum --format standard-quiet --hide-summary "$hidden" --jsonfile "build/test/$kind${variant:+-$variant}.jsonl" \
     --rerun-fails=1 --rerun-fails-max-failures=5 --packages "$packages" -- \
     -vet=off -tags "$tag" -toolexec "env GOGC=off GOMEMLIMIT=800MiB" -timeout "${TEST_TIMEOUT:-60m}" "${selected[@]}" "${flags[@]}" "$@"
 }

@@ -267,6 +267,7 @@ func (a *archiver) archived(t *testing.T) (said task.Archived) {
 // While no archiver ran, etcd compacted changes that nobody had stored. The next archiver says which moments cannot be restored, and why. One that is
 // started after it only knows which.
 func TestAnArchiveWithAGap(t *testing.T) {
+	t.Parallel()
 	client, url := etcd(t)
 	a := newArchiver(t, url)
 	a.start(t)
@@ -299,6 +300,7 @@ func TestAnArchiveWithAGap(t *testing.T) {
 
 // An archiver that does not reach the cluster is alive and not ready, and says why.
 func TestArchiveOfAClusterThatIsDown(t *testing.T) {
+	t.Parallel()
 	a := newArchiver(t, "http://"+loopback.FreeAddress(t))
 	a.task.Login = true // Without an answer there is no client then.
 	for _, name := range []string{"username", "password"} {
@@ -500,6 +502,7 @@ func TestArchiveWithoutSettings(t *testing.T) {
 
 // Without etcd, received revisions are stored at once: the next flush may be minutes away, and a restore may need them earlier.
 func TestArchive_FlushesWhenEtcdStops(t *testing.T) {
+	t.Parallel()
 	member := etcdtest.Run(t, "3.6", etcdtest.Settings{})
 	a := newArchiver(t, member.Endpoint)
 	a.task.Archive.FlushInterval = 5 * time.Minute

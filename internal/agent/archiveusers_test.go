@@ -10,6 +10,7 @@ import (
 )
 
 func TestArchive_TakesOneBaseForManyChangesOfUsers(t *testing.T) {
+	t.Parallel()
 	client, url := etcd(t)
 	a := newArchiver(t, url)
 	a.task.Login = true

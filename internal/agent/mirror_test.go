@@ -182,6 +182,7 @@ func TestMirrorOfAClusterThatIsWrittenTo(t *testing.T) {
 
 // A mirror that does not reach the source is alive and not ready, also if it has to log in, and goes on when it does.
 func TestMirrorOfASourceThatIsDown(t *testing.T) {
+	t.Parallel()
 	for _, login := range []bool{false, true} {
 		source := etcdtest.Cluster(t, "3.6", 1)[0]
 		put(t, source.Client, "before")

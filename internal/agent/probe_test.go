@@ -29,6 +29,7 @@ func (a *archiver) lose(t *testing.T, text string) {
 }
 
 func TestArchive_RecoversFromLostData(t *testing.T) {
+	t.Parallel()
 	client, url := etcd(t)
 	for name, lost := range map[string]string{"everything": "/", "the snapshot": "/snapshot-", "the base marker": "/bases/", "the segments": "/segments/"} {
 		t.Run(name, func(t *testing.T) {
@@ -52,6 +53,7 @@ func TestArchive_RecoversFromLostData(t *testing.T) {
 }
 
 func TestArchive_ReportsLostDataWhileEtcdIsDown(t *testing.T) {
+	t.Parallel()
 	member := etcdtest.Run(t, "3.6", etcdtest.Settings{})
 	a := newArchiver(t, member.Endpoint)
 	revision := put(t, member.Client, "before")

@@ -19,6 +19,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // readMeter counts the keys that a member returns.
@@ -147,6 +148,7 @@ func (m *heapMeter) Write(p []byte) (int, error) {
 }
 
 func TestQuery_DoesNotHoldItsAnswerInMemory(t *testing.T) {
+	skip.IfShort(t, "writes a large history")
 	const size, count = 500_000, 100
 	client, url := etcd(t)
 	a, empty := newReader(t, url), task.Point{Revision: put(t, client, "empty")}

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // TestStoresOfEarlierReleases opens the stores that earlier releases have left in test/releases: all backups are restored on trial, all
@@ -28,8 +29,13 @@ func TestStoresOfEarlierReleases(t *testing.T) {
 		if err != nil || len(stores) == 0 {
 			t.Fatalf("no release has %s.tar.gz: %v", name, err)
 		}
-		for _, packed := range stores {
-			t.Run(filepath.Base(filepath.Dir(packed))+"/"+name, func(t *testing.T) { opensStore(t, packed) })
+		for i, packed := range stores {
+			t.Run(filepath.Base(filepath.Dir(packed))+"/"+name, func(t *testing.T) {
+				if i > 0 {
+					skip.IfShort(t, "only one release runs")
+				}
+				opensStore(t, packed)
+			})
 		}
 	}
 }

@@ -129,6 +129,7 @@ func TestRestore_RefusesOrKeepsAuthenticationUnlessDisabled(t *testing.T) {
 }
 
 func TestRestore_RevokedJWTsStayRevoked(t *testing.T) {
+	t.Parallel()
 	for _, minor := range []string{"3.5", "3.6", "3.7"} {
 		t.Run(minor, func(t *testing.T) {
 			m := newProtectedMember(t, minor)

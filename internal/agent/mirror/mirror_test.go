@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/mirror"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // Each kind of change is repeated as it was, in each minor.
@@ -176,6 +177,7 @@ func TestTheSourceIsCompacted(t *testing.T) {
 
 // If the target refuses a revision, the error says what to do, and after that the mirror goes on.
 func TestRevisionsThatAreTooLarge(t *testing.T) {
+	skip.IfShort(t, "writes large revisions")
 	t.Parallel()
 	source, target := pair(t, "3.6", nil)
 	var ops []clientv3.Op

@@ -9,6 +9,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/storemeter"
 )
 
@@ -30,6 +31,7 @@ func (s listedBy) List(ctx context.Context, prefix string) ([]objectstore.Object
 }
 
 func TestSync_ListsOnlyNewSegments(t *testing.T) {
+	skip.IfShort(t, "copies thousands of segments")
 	for _, driver := range []string{"S3", "GCS", "Azure", "older Azure"} {
 		t.Run(driver, func(t *testing.T) { checkListings(t, driver) })
 	}

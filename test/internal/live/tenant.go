@@ -39,6 +39,7 @@ func (c *ControlPlane) StartControllers() *Tenant {
 	binary := skip.UnlessInstalled(t.k.T, "kube-controller-manager", "run hack/build.sh local")
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "https", Host: c.server.name})
 	proxy.FlushInterval, proxy.ErrorLog = -1, log.New(io.Discard, "", 0)
+	var err error
 	if proxy.Transport, err = rest.TransportFor(c.Config); err != nil {
 		t.k.T.Fatal(err)
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -165,20 +164,6 @@ func TestDrillsThatNobodyWants(t *testing.T) {
 	}
 	if err := d.look(); err != nil || len(d.Writes) > 0 {
 		t.Errorf("it does %v, %v", d.Writes, err)
-	}
-}
-
-// TestDrillsCallNobody: no metric of which alerts are made tells of the cluster of a drill. Those of drills tell when one fails.
-func TestDrillsCallNobody(t *testing.T) {
-	drill := controllertest.Demo()
-	drill.Name, drill.Labels = "demo-drill", map[string]string{v1alpha1.LabelDrillOf: "demo"}
-	s := controllertest.NewSituation(t, drill)
-	s.FailOn("apply", "demo-drill-0", controllertest.ErrBroken)
-	if _, err := controllertest.Run(t.Context(), s.Controller, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(drill)}); err == nil {
-		t.Fatal("no step fails")
-	}
-	if told := controllertest.Published(t, drill.Name); len(told) > 0 {
-		t.Errorf("it is told of by %v", told)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/guarantee"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // deletionTrial runs the plugin and the real agent on a random store, in which one cluster exists.
@@ -129,7 +130,7 @@ func (d *deletionTrial) delete(arguments string) int {
 
 func TestBackupsDelete_RemovesExactlyWhatItsDryRunLists(t *testing.T) {
 	removed := 0
-	for seed := range uint64(12) {
+	for seed := range uint64(skip.Cases(t, 12)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			d := newDeletionTrial(t, seed)
 			for range 8 {
@@ -137,7 +138,7 @@ func TestBackupsDelete_RemovesExactlyWhatItsDryRunLists(t *testing.T) {
 			}
 		})
 	}
-	if removed < 50 {
+	if removed < skip.Cases(t, 50) {
 		t.Errorf("the deletions have removed only %d objects, so they test too little", removed)
 	}
 }
