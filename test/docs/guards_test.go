@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/skip"
 )
 
 // guards are the commands that inspect a cluster, so that the next one runs only if it is safe.
@@ -17,9 +19,7 @@ var accessPatches = regexp.MustCompile(
 
 // With jq 1.6, a filter on empty input succeeds, even with --exit-status.
 func TestGuards_StopUnlessKubectlShowsThatThePatchIsSafe(t *testing.T) {
-	if _, err := exec.LookPath("jq"); err != nil {
-		t.Skip("jq is not installed")
-	}
+	skip.UnlessInstalled(t, "jq", "install the Debian package jq")
 	const lists = `{"spec": {"security": {"auth": {"users": [{}]}, "networkPolicy": {"clients": [{}]}}}}`
 	for _, page := range pages(t, "docs") {
 		text := read(t, page)
