@@ -24,7 +24,7 @@ type fragment struct {
 
 // fragmentBlocks are YAML blocks that start with spec or metadata. A comment before that can name the object.
 var fragmentBlocks = regexp.MustCompile(
-	"(?ms)^ *```yaml\n((?: *# (Etcd\\w+) (\\S+)\n| *#[^\n]*\n)* *(?:spec|metadata):.*?)^ *```$")
+	"(?ms)^ *```yaml\n((?: *# (Etcd\\w+) (\\S+)\n| *#[^\n]*\n)* *(?:spec|metadata):.*?\n) *```$")
 
 // fragmentsOf returns the fragments in the text of a page.
 func fragmentsOf(page string) (found []fragment) {
@@ -34,7 +34,7 @@ func fragmentsOf(page string) (found []fragment) {
 			line: strings.Count(page[:position[0]], "\n") + 1,
 			kind: strings.ToLower(cmp.Or(block[2], "EtcdCluster")),
 			name: cmp.Or(block[3], "demo"),
-			text: block[1],
+			text: strings.ReplaceAll(block[1], "PUBLIC-KEY", "age1"+strings.Repeat("0", 58)),
 		})
 	}
 	return found
