@@ -112,11 +112,12 @@ test_skipped() {
 
 # build_short builds what the short set needs beyond the quickstart, and compiles its tests.
 build_short() {
-  [[ -e $bin/helm && -e $bin/kubectl ]] || hack/build.sh local:helm,kubectl || return 1
-  hack/build.sh etcd/3.6 versitygw || return 1
+  [[ -e $bin/helm && -e $bin/kubectl ]] || quiet_downloads hack/build.sh local:helm,kubectl || return 1
+  quiet_downloads hack/build.sh etcd/3.6 versitygw || return 1
   [[ $coverage == no && ${#flags[@]} == 0 ]] || return 0 # With other flags, go test would compile them again.
   echo "==> compiling the tests"
-  packages_with_tests . | GOMAXPROCS=1 GOGC=off GOMEMLIMIT=800MiB xargs go list -p $(($(nproc) + 1)) -tags "$tag" -export -test >/dev/null
+  packages_with_tests . |
+    quiet_downloads env GOMAXPROCS=1 GOGC=off GOMEMLIMIT=800MiB xargs go list -p $(($(nproc) + 1)) -tags "$tag" -export -test >/dev/null
 }
 
 # build KIND: builds and installs the tools of a kind. The scripts of the other kinds do that themselves.
@@ -190,7 +191,7 @@ mkdir -p build/test
 say "building"
 quiet_downloads hack/build.sh tools/test:gotestsum
 for kind in "$@"; do
-  quiet_downloads build "$kind" || die "building for the $kind tests failed; the message is above"
+  build "$kind" || die "building for the $kind tests failed; the message is above"
 done
 built=$SECONDS
 

@@ -34,7 +34,8 @@ func beginning(t *testing.T) *controllertest.Situation {
 		Phase: "Completed", Path: "default/earlier/u/nightly", Version: "3.6.18", CompletedAt: new(metav1.NewTime(controllertest.Noon)),
 		Conditions: []metav1.Condition{{Type: "Complete", Status: metav1.ConditionTrue}, {Type: "Verified", Status: metav1.ConditionTrue}},
 	}
-	s := clustertest.NewSituation(t, cluster, backup, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backups"}})
+	pvc := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "backups"}}
+	s := clustertest.NewSituation(t, cluster, backup, pvc)
 	return s
 }
 
@@ -49,7 +50,8 @@ func TestARestoreThatIsRefused(t *testing.T) {
 	s, restore := beginning(t), &v1alpha1.EtcdRestore{}
 	refused := apierrors.NewForbidden(schema.GroupResource{Group: "batch", Resource: "jobs"}, "demo-bootstrap-fill-0", errors.New("exceeded quota: small"))
 	s.FailOn("create", "demo-bootstrap-fill-0", refused)
-	loop, clusters := restorectrl.NewReconciler(s.Frame, controllertest.Agents, s.Etcd, observe.Endpoints), clustertest.NewController(s)
+	loop := restorectrl.NewReconciler(s.Frame, controllertest.Agents, s.Etcd, observe.Endpoints)
+	clusters := clustertest.NewController(s)
 	if err := runs(s, initialdata.BootstrapReconciler{Frame: s.Frame}, "demo"); err != nil || !s.Has("demo-bootstrap", restore) {
 		t.Fatalf("there is no EtcdRestore: %v", err)
 	}
