@@ -109,14 +109,18 @@ func trackIncidents(old, now state.Report, size int, at time.Time) []v1alpha1.In
 	return all
 }
 
-// incidentMessage shortens the message of a sighting. The error of a store has its cause at the end, after long paths.
+// incidentMessage shortens the message of a sighting. The error of a store names the field first and the cause last,
+// with long paths between them, so it keeps both ends and as much as the CRD allows.
 func incidentMessage(s sighting) string {
-	const start = 80
+	const start, longest = 250, 512
 	line, _, _ := strings.Cut(s.Message, "\n")
-	if state.ConditionOf(s.Reason) == "" || len(line) <= state.LongestIncident {
+	switch {
+	case state.ConditionOf(s.Reason) == "":
 		return reporting.FirstLine(line, state.LongestIncident)
+	case len(line) <= longest:
+		return line
 	}
-	return reporting.FirstLine(line, start) + strings.ToValidUTF8(line[len(line)-state.LongestIncident+start:], "")
+	return reporting.FirstLine(line, start) + strings.ToValidUTF8(line[len(line)-longest+start:], "")
 }
 
 // findIncident finds the incident that a sighting belongs to: the newest one of the same thing; or a lost quorum that was seen as well, which
