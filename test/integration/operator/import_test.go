@@ -103,6 +103,7 @@ func TestImport(t *testing.T) {
 		}
 	}
 	s.create(s.demo(3, byDefault, beginsWith(source, s.store(), "")))
+	s.restoreIs("demo-bootstrap", "Completed") // Six agents run before the first member starts.
 	s.settled()
 	has, want := s.digest(s.connect()), s.digest(old)
 	if has.Keys != want.Keys || has.Digest != want.Digest || has.Revision < want.Revision+v1alpha1.DefaultBumpRevision {

@@ -44,6 +44,7 @@ func TestLargeDatabase_RestartedLeaderStopsHashing(t *testing.T) {
 			time.Sleep(3 * time.Second) // The leader compares that compaction.
 
 			// A leader that stops gracefully may still send its hash to its successor, which then never requests it again.
+			leader = s.settled().Status.Leader // The operator moves it if a follower that compacted late has hashed.
 			s.kill(leader)()
 			// No MoveLeader event is required: on a stalled machine, the restarted member can win an election first.
 			var hashes uint64

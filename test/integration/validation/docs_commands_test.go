@@ -57,7 +57,7 @@ func commandsOf(t *testing.T, page string) (commands []command) {
 // script is the page with its commands only, each on the line that it has there. A manifest becomes the input of kubectl apply.
 // A fragment becomes the input of kubectl patch, unless it adds to a list that must exist.
 func script(page string) string {
-	lines := strings.Split(page, "\n")
+	lines := strings.Split(withPublicKey(page), "\n")
 	patches := map[int]string{}
 	for _, f := range fragmentsOf(page) {
 		if !f.extendsLists() {

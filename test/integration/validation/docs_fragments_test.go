@@ -26,6 +26,11 @@ type fragment struct {
 var fragmentBlocks = regexp.MustCompile(
 	"(?ms)^ *```yaml\n((?: *# (Etcd\\w+) (\\S+)\n| *#[^\n]*\n)* *(?:spec|metadata):.*?\n) *```$")
 
+// withPublicKey fills in the placeholder for the reader's key, which the API server rejects.
+func withPublicKey(text string) string {
+	return strings.ReplaceAll(text, "PUBLIC-KEY", "age1"+strings.Repeat("0", 58))
+}
+
 // fragmentsOf returns the fragments in the text of a page.
 func fragmentsOf(page string) (found []fragment) {
 	for _, position := range fragmentBlocks.FindAllStringIndex(page, -1) {
@@ -34,7 +39,7 @@ func fragmentsOf(page string) (found []fragment) {
 			line: strings.Count(page[:position[0]], "\n") + 1,
 			kind: strings.ToLower(cmp.Or(block[2], "EtcdCluster")),
 			name: cmp.Or(block[3], "demo"),
-			text: strings.ReplaceAll(block[1], "PUBLIC-KEY", "age1"+strings.Repeat("0", 58)),
+			text: withPublicKey(block[1]),
 		})
 	}
 	return found
