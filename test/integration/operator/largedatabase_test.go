@@ -65,7 +65,8 @@ func TestLargeDatabase_FindsWrongDataAfterARestart(t *testing.T) {
 				return s.readLocally(victim, "marker", "value-that-is-right")
 			})
 			// Killing the member would fail the comparison that follows this restart, and the next one would wait for ten minutes.
-			s.eventually("the members have been compared", patience, func() error {
+			// The scan is paced, and reads the members in turn: on a busy machine, each takes up to half a minute.
+			s.eventually("the members have been compared", longPatience, func() error {
 				// The status has whole seconds, so the next restart must be in a later one.
 				check := s.cluster().Status.DataCheck
 				if check == nil || check.ComparedAt == nil || check.ComparedAt.Time.Before(deleted.Truncate(time.Second)) ||
