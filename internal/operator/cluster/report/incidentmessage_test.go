@@ -18,7 +18,8 @@ func TestIncidentMessage_KeepsTheFieldAndTheCauseOfAStoreError(t *testing.T) {
 	)
 	for length := range 600 {
 		message := field + strings.Repeat("p", length) + cause
-		got := incidentMessage(sighting{Problem: reporting.Problem{Reason: v1alpha1.ReasonCopyFailing, Message: message}})
+		problem := reporting.Problem{Reason: v1alpha1.ReasonCopyFailing, Message: message}
+		got := incidentMessage(sighting{Problem: problem})
 		if !strings.HasPrefix(got, field) || !strings.HasSuffix(got, cause) || len(got) > limitOfTheCRD {
 			t.Fatalf("with a path of %d bytes, the message has %d: %s", length, len(got), got)
 		}
