@@ -14,8 +14,8 @@ const (
 	ReturnsWithin = 10 * time.Minute
 	// manyTimes is how often a failure comes before it counts as one that goes on coming.
 	manyTimes = 3
-	// LongestIncident is how many bytes of a message an incident keeps. The API server rejects a status that exceeds the CRD's limits,
-	// which would block the cluster.
+	// LongestIncident is how many bytes of a message an incident keeps, unless it reports a failing store. The API
+	// server rejects a status that exceeds the CRD's limits, which would block the cluster.
 	LongestIncident = 300
 	// MostMembers is how many member names it keeps.
 	MostMembers = 32
