@@ -3,36 +3,64 @@ package snapshot
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
-	"go.etcd.io/bbolt"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/etcdtest"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/loopback"
 )
 
-func TestHasPreviousData_IgnoresTheEmptyDatabaseOfAFailedStart(t *testing.T) {
-	target := Target{Restore: "r", Data: filepath.Join(t.TempDir(), "data")}
-	database := databaseOf(target.Data)
-	if err := os.MkdirAll(filepath.Dir(database), 0o700); err != nil {
-		t.Fatal(err)
+// failToStart runs etcd as an existing member whose volume is new.
+func failToStart(t *testing.T, minor, data string) {
+	t.Helper()
+	client := "http://" + loopback.FreeAddress(t)
+	peer := "http://" + loopback.FreeAddress(t)
+	etcd := exec.CommandContext(t.Context(), etcdtest.Programs(t, minor)+"/etcd", "--name=a", "--data-dir="+data,
+		"--listen-client-urls="+client, "--advertise-client-urls="+client,
+		"--listen-peer-urls="+peer, "--initial-advertise-peer-urls="+peer,
+		"--initial-cluster=a="+peer, "--initial-cluster-state=existing")
+	if output, err := etcd.CombinedOutput(); err == nil || !exists(databaseOf(data)) {
+		t.Fatalf("want a failed start that leaves a database, got %v: %s", err, output)
 	}
-	for _, revision := range []int64{0, 2} {
-		db, err := bbolt.Open(database, 0o600, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		err = db.Update(func(tx *bbolt.Tx) error {
-			_, errMeta := tx.CreateBucketIfNotExists(metaBucket)
-			keys, errKeys := tx.CreateBucketIfNotExists(KeyBucket)
-			if err := errors.Join(errMeta, errKeys); err != nil || revision == 0 {
-				return err
+}
+
+func TestHasPreviousData_IgnoresTheEmptyDatabaseOfAFailedStart(t *testing.T) {
+	for _, minor := range etcdtest.Minors {
+		t.Run(minor, func(t *testing.T) {
+			t.Parallel()
+			target := Target{Restore: "r", Data: t.TempDir(), WAL: t.TempDir()}
+			database := databaseOf(target.Data)
+			check := func(state string, want bool, errs ...error) {
+				t.Helper()
+				if err := errors.Join(errs...); err != nil {
+					t.Fatal(err)
+				}
+				if got := target.HasPreviousData(); got != want {
+					t.Errorf("%s counts as data: %t", state, got)
+				}
 			}
-			return keys.Put(RowName(revision, 0, false), []byte("key"))
+			settings := etcdtest.Settings{Data: target.Data, Flags: []string{"--wal-dir=" + target.WAL}}
+			member := etcdtest.Run(t, minor, settings)
+			member.Ready(t)
+			_, err := member.Put(t.Context(), "key", "value")
+			_, errCommit := member.Defragment(t.Context(), member.Endpoint) // It commits the key to the database.
+			member.Kill()
+			check("a database with its WAL", true, err, errCommit)
+
+			withWAL := target.WAL
+			withoutWAL := t.TempDir()
+			target.WAL = withoutWAL
+			check("a database without its WAL", true)
+			check("a damaged database without its WAL", true, os.WriteFile(database, []byte("damaged"), 0o600))
+
+			for state, wal := range map[string]string{"with the old WAL": withWAL, "without a WAL": withoutWAL} {
+				target.WAL = wal
+				check("a new volume "+state, false, os.RemoveAll(filepath.Join(target.Data, "member")))
+				failToStart(t, minor, target.Data)
+				check("the database of a failed start "+state, false)
+				check("the empty file of a killed start "+state, false, os.Truncate(database, 0))
+			}
 		})
-		if err := errors.Join(err, db.Close()); err != nil {
-			t.Fatal(err)
-		}
-		if got := target.HasPreviousData(); got != (revision > 0) {
-			t.Errorf("a database at revision %d without a WAL counts as data: %t", revision, got)
-		}
 	}
 }

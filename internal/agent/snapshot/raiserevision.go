@@ -130,11 +130,13 @@ func (t Target) EarlierRevision(mark uint64) (revision int64, frozen bool, err e
 	return revision, frozen && len(snapshots) > 0, err
 }
 
+var errNoKeyBucket = fmt.Errorf("it is not an etcd database: it has no bucket %q", KeyBucket)
+
 // LastRevision is that of a database of etcd. A deletion that was compacted leaves no row, but is noted.
 func LastRevision(tx *bbolt.Tx) (int64, error) {
 	keys := tx.Bucket(KeyBucket)
 	if keys == nil {
-		return 0, fmt.Errorf("it is not an etcd database: it has no bucket %q", KeyBucket)
+		return 0, errNoKeyBucket
 	}
 	last, _ := keys.Cursor().Last()
 	revision := RevisionOf(last)
