@@ -151,8 +151,16 @@ func (e *Environment) Replay(ctx context.Context, file string) (err error) {
 	}
 	defer func() { err = errors.Join(err, etcd.Close()) }()
 	// All at once: a controller that saw a part only would make the rest, or remove what has no owner.
-	if _, err := etcd.Txn(ctx).Then(puts...).Commit(); err != nil {
+	written, err := etcd.Txn(ctx).Then(puts...).Commit()
+	if err != nil {
 		return fmt.Errorf("put the objects of %s into the API server's etcd: %w", file, err)
+	}
+	// They now share one resourceVersion, so an informer whose watch resumes after the first would miss the others.
+	for _, put := range puts {
+		unchanged := clientv3.Compare(clientv3.ModRevision(string(put.KeyBytes())), "=", written.Header.Revision)
+		if _, err := etcd.Txn(ctx).If(unchanged).Then(put).Commit(); err != nil {
+			return fmt.Errorf("give %s its own resourceVersion: %w", put.KeyBytes(), err)
+		}
 	}
 	return nil
 }
