@@ -58,7 +58,8 @@ var _ = Describe("After the loss of its namespace, a cluster", Label("restore", 
 			}
 			k.MustCreate(manifest.DeepCopy())
 			k.WaitCondition("demo", "DataContinued", reason, 2*patience) // The archive must be silent for 75 seconds.
-			k.WaitSettled("demo", patience)
+			// The restore is verified and confirmed, and then the member restarts: several pods start in sequence.
+			k.WaitSettled("demo", 3*patience)
 		}
 		apply(v1alpha1.ReasonNoEarlierData)
 		for _, name := range []string{"demo-client-ca", "demo-root", "demo-token-key"} {
