@@ -40,16 +40,25 @@ func TestHasPreviousData_IgnoresTheEmptyDatabaseOfAFailedStart(t *testing.T) {
 					t.Errorf("%s counts as data: %t", state, got)
 				}
 			}
-			settings := etcdtest.Settings{Data: target.Data, Flags: []string{"--wal-dir=" + target.WAL}}
-			member := etcdtest.Run(t, minor, settings)
-			member.Ready(t)
-			_, err := member.Put(t.Context(), "key", "value")
-			_, errCommit := member.Defragment(t.Context(), member.Endpoint) // It commits the key to the database.
-			member.Kill()
-			check("a database with its WAL", true, err, errCommit)
-
 			withWAL := target.WAL
 			withoutWAL := t.TempDir()
+			settings := etcdtest.Settings{Data: target.Data, Flags: []string{"--wal-dir=" + withWAL}}
+			member := etcdtest.Run(t, minor, settings)
+			stop := func() error {
+				defer member.Kill()
+				_, err := member.Defragment(t.Context(), member.Endpoint) // It commits all writes to the database.
+				return err
+			}
+			member.Ready(t)
+			check("a database that has its WAL but no keys", true, stop())
+			target.WAL = withoutWAL
+			check("a database that has neither its WAL nor keys", false)
+
+			member.Start(t)
+			member.Ready(t)
+			_, err := member.Put(t.Context(), "key", "value")
+			target.WAL = withWAL
+			check("a database with its WAL", true, err, stop())
 			target.WAL = withoutWAL
 			check("a database without its WAL", true)
 			check("a damaged database without its WAL", true, os.WriteFile(database, []byte("damaged"), 0o600))
