@@ -58,10 +58,9 @@ var _ = Describe("After the loss of its namespace, a cluster", Label("restore", 
 			}
 			k.MustCreate(manifest.DeepCopy())
 			k.WaitCondition("demo", "DataContinued", reason, 2*patience) // The archive must be silent for 75 seconds.
-			// The restore is verified and confirmed, and then the member restarts: several pods start in sequence.
-			k.WaitSettled("demo", 3*patience)
 		}
 		apply(v1alpha1.ReasonNoEarlierData)
+		k.WaitSettled("demo", patience)
 		for _, name := range []string{"demo-client-ca", "demo-root", "demo-token-key"} {
 			kept = append(kept, savedSecret(k, name, k.Namespace))
 		}
@@ -86,6 +85,8 @@ var _ = Describe("After the loss of its namespace, a cluster", Label("restore", 
 				k = k.LoseNamespace()
 			}()
 			apply(v1alpha1.ReasonContinued)
+			// The restore is verified and confirmed, and then the member restarts: several pods start in sequence.
+			k.WaitSettled("demo", 3*patience)
 			Expect(c.agrees(loss).Items).To(And(ContainElement(HaveField("Name", "first-loss")), ContainElement(HaveField("Name", loss))), guarantee.Marker+"archived writes are lost")
 			Expect(emptyReads.Load()).To(BeZero(), guarantee.Marker+"a client has read an empty cluster")
 		}
