@@ -1,4 +1,4 @@
-package jobs
+package jobs_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 )
@@ -25,8 +26,8 @@ func TestPrepare_OmitsAnEstimatedRequestThatTheNamespaceForbids(t *testing.T) {
 			return nil
 		}
 		api := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{Create: admit}).Build()
-		agent := Agent{Namespace: "default", Name: "undo", Keys: 500_000, KeysEstimated: true}
-		job, err := Prepare(t.Context(), &kube.Writer{Client: api, Live: api}, agent)
+		agent := jobs.Agent{Namespace: "default", Name: "undo", Keys: 500_000, KeysEstimated: true}
+		job, err := jobs.Prepare(t.Context(), &kube.Writer{Client: api, Live: api}, agent)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package kube_test
+package execute_test
 
 import (
 	"context"
