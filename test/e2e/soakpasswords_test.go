@@ -22,6 +22,9 @@ func (c *soakedCluster) createWithPasswords(cluster *v1alpha1.EtcdCluster) {
 	for _, user := range []string{"root", c.User} {
 		c.MustCreate(c.passwordSecret(user, c.Password))
 	}
+	// The chart's generated password has this cost too. At etcd's default cost, the clients' logins after a change of
+	// the tokens can outlast their deadlines, although the cluster has a quorum.
+	cluster.Spec.Config = map[string]v1alpha1.ConfigValue{"bcrypt-cost": "4"}
 	cluster.Spec.Security.TLS.Client.Mode = v1alpha1.ClientTLSDisabled
 	cluster.Spec.Security.Auth = v1alpha1.AuthSpec{
 		Mode: v1alpha1.AuthEnabled, RootSecret: &v1alpha1.AuthSecret{Name: "root"},

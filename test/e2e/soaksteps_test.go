@@ -96,7 +96,10 @@ var soakOperations = []soakStep{
 		return s.Version
 	}),
 	changing("change snapshot-count", func(s *v1alpha1.EtcdClusterSpec) any {
-		s.Config = map[string]v1alpha1.ConfigValue{"snapshot-count": other(s.Config["snapshot-count"], "4321", "5432")}
+		if s.Config == nil {
+			s.Config = map[string]v1alpha1.ConfigValue{}
+		}
+		s.Config["snapshot-count"] = other(s.Config["snapshot-count"], "4321", "5432")
 		return s.Config["snapshot-count"]
 	}),
 	changing("change the memory request", func(s *v1alpha1.EtcdClusterSpec) any {
