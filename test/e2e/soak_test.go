@@ -28,8 +28,12 @@ import (
 // soakPatience is how long a cluster may take to settle after its faults have ended. A longer wait counts as a step that needs a person.
 const soakPatience = 10 * time.Minute
 
-// soakLoad has heartbeats that are frequent enough to measure the time without quorum.
-var soakLoad = history.Options{Pause: 100 * time.Millisecond, Heartbeat: 100 * time.Millisecond}
+// soakLoad has heartbeats that are frequent enough to measure the time without quorum. On a busy machine, each write
+// can take over a second, so the default deadline would make a slow cluster look unavailable. The deadline does not
+// shorten an outage, which is the time between two acknowledgements.
+var soakLoad = history.Options{
+	Pause: 100 * time.Millisecond, Heartbeat: 100 * time.Millisecond, Deadline: outageTolerance,
+}
 
 var _ = Describe("Three clusters in use", Label("soak"), Serial, func() {
 	It("lose nothing under random operations and faults", localOnly, func() {
