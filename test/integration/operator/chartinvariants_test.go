@@ -104,6 +104,7 @@ func (r *chartRelease) checkInvariants(withBackup bool) {
 	r.checkProtections()
 	r.findPassword()
 	r.eventually("the cluster is ready after the step "+r.step, walkPatience, r.isReady)
+	r.eventually("the NetworkPolicy matches the spec after the step "+r.step, patience, r.policyMatchesTheSpec)
 	if r.on[fieldAuth] {
 		r.eventually("the Secrets have the root password after the step "+r.step, patience, r.haveThePassword)
 		r.takes("root", r.password, true)
@@ -244,12 +245,19 @@ func (r *chartRelease) checkBackup() {
 	}
 }
 
-// checkAccess checks the NetworkPolicy, and which passwords etcd accepts.
+func (r *chartRelease) policyMatchesTheSpec() error {
+	exists, err := kube.Read(r.Context(), env.Client, r.key("demo"), &networkingv1.NetworkPolicy{})
+	if err == nil && exists != r.on[fieldPolicy] {
+		return fmt.Errorf("the existence of the NetworkPolicy is %v", exists)
+	}
+	return err
+}
+
+// checkAccess checks that the NetworkPolicy still matches the spec, and which passwords etcd accepts.
 func (r *chartRelease) checkAccess() {
 	r.Helper()
-	exists, err := kube.Read(r.Context(), env.Client, r.key("demo"), &networkingv1.NetworkPolicy{})
-	if err != nil || exists != r.on[fieldPolicy] {
-		r.Fatalf("after the step %s, the existence of the NetworkPolicy is %v: %v", r.step, exists, err)
+	if err := r.policyMatchesTheSpec(); err != nil {
+		r.Fatalf("after the step %s: %v", r.step, err)
 	}
 	if !r.on[fieldAuth] {
 		return
