@@ -149,7 +149,7 @@ linters:
         - fieldalignment
         - shadow
     lll:
-      # hack/line-length.sh holds lines that are new since a3958ff8 to 120 columns.
+      # hack/line-length.sh holds lines that are new since 50abe332 to 120 columns.
       line-length: 180
       tab-width: 4
     misspell:

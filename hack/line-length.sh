@@ -6,7 +6,7 @@ set -euo pipefail
 # shellcheck source=hack/lib.sh
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-base=${LINE_LENGTH_BASE:-a3958ff8}
+base=${LINE_LENGTH_BASE:-50abe332}
 
 cd "$root"
 git cat-file -e "$base^{commit}" 2>/dev/null || die "commit $base is not in this clone; run: git fetch --unshallow"

@@ -7,7 +7,7 @@ export PROVIDER=local
 # shellcheck source=hack/cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/cluster.sh"
 
-previous=${PREVIOUS:-a3958ff8}
+previous=${PREVIOUS:-50abe332}
 registry=127.0.0.1:5000
 repository=$registry/rehearsal/etcd-operator
 work=$(mktemp -d)

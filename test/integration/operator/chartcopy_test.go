@@ -63,10 +63,11 @@ func TestChartSecret_LogsInAfterARefusedUpgrade(t *testing.T) {
 
 func TestChartSecret_KeepsItsPasswordWhileTheClusterIsPaused(t *testing.T) {
 	t.Parallel()
-	r := installRelease(t, historyStart{released: true})
+	r := installRelease(t, historyStart{})
+	r.setRootPassword()
 	r.checkInvariants(false)
 	r.change(func(spec *v1alpha1.EtcdClusterSpec) { spec.Paused = true })
-	r.changeLabel()
+	r.removeSource()
 	if err := r.haveThePassword(); err != nil {
 		t.Error(err)
 	}
@@ -83,14 +84,14 @@ func TestChartSecret_KeepsItsPasswordWhileTheClusterIsPaused(t *testing.T) {
 	}
 }
 
-// The spec of the earlier chart names the copy, so a user would put the password there.
+// If the spec names the copy, as in stored revisions of earlier charts, a user would put the password there.
 func TestChartSecret_NamesItsSourceWhenTheLoginIsRefused(t *testing.T) {
 	t.Parallel()
-	r := installRelease(t, historyStart{released: true})
+	r := installRelease(t, historyStart{})
 	r.checkInvariants(false)
 	r.uninstall()
 	r.must(r.kubectl("", "delete", "secrets", "demo-root", "demo-operator-auth"))
-	r.mustDeploy(r.current)
+	r.mustDeploy(r.next(chartValues{"spec.security.auth.rootSecret": map[string]any{"name": "demo", "key": chartKey}}))
 	r.says(v1alpha1.ConditionAuthReady, v1alpha1.ReasonLoginRefused, "into Secret demo-root")
 	r.must(r.kubectl("", "patch", "secret/demo", "--patch", `{"stringData": {"`+chartKey+`": "`+r.password+`"}}`))
 	r.tells(v1alpha1.ReasonRootPasswordCopied)

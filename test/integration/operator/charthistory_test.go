@@ -35,11 +35,10 @@ var chartHistorySample = []string{
 
 // chartLimits are the exceptions to the invariants. The chart's README has the same list.
 var chartLimits = []string{
-	limitReleased, limitSwitches, limitPruning, limitAtomic, limitConflicts, limitModes, limitPolicies,
+	limitEarlier, limitSwitches, limitPruning, limitAtomic, limitConflicts, limitModes, limitPolicies,
 }
 
 const (
-	limitReleased = "A revision of an earlier chart states which protections are off, so applying it again ends them."
 	limitSwitches = "Without `lookup`, omitting a switch of Bitnami's chart or the source ranges ends that protection."
 	limitPruning  = "`kubectl apply` deletes nothing, so `<name>` keeps its last password after a move to " +
 		"`existingSecret`."
@@ -51,6 +50,8 @@ const (
 		"them with kubectl, and Helm 4 reports a conflict."
 	limitPolicies = "Without the operator's admission policies, the API server refuses a revision that omits a " +
 		"protection, also in a rollback."
+	// No history starts with a chart that is older than the last release.
+	limitEarlier = "A revision of an earlier chart states which protections are off, so applying it again ends them."
 )
 
 // historyStep is one thing that a user does with a release.

@@ -89,9 +89,6 @@ func (r *chartRelease) mayEnd(field string) bool {
 		return true
 	case r.rolledBackOver != nil && r.turnsOn(r.rolledBackOver, field):
 		return true
-	case r.current.released:
-		r.Log(limitReleased)
-		return true
 	case r.templated && slices.Contains([]string{fieldAuth, fieldTLS, fieldRanges}, field):
 		r.Log(limitSwitches)
 		return true

@@ -21,7 +21,7 @@ import (
 )
 
 // releasedChart is the cluster chart of the last release.
-var releasedChart = filepath.Join(releases, "a3958ff8", "etcd-cluster.tgz")
+var releasedChart = filepath.Join(releases, "50abe332", "etcd-cluster.tgz")
 
 // failingHook makes an upgrade fail after Helm has applied its objects.
 const failingHook = `{{ if (.Values.global).fail }}

@@ -154,7 +154,7 @@ func (r *chartRelease) changePassword() {
 	case r.current.values[valuePassword] != nil:
 		r.setRootPassword()
 		return
-	case !r.templated && !r.current.released:
+	case !r.templated:
 		named := secretInNotes.FindStringSubmatch(r.must(r.helm("", "get", "notes", "shop")))
 		name, key = named[1], named[2]
 	case has:
@@ -187,11 +187,7 @@ func (r *chartRelease) rollBack() {
 
 func (r *chartRelease) rollBackTo(target chartRevision, command func() (string, error)) {
 	r.rolledBackOver = r.current.values
-	output, err := command()
-	if err != nil && target.released {
-		r.Skipf("%s Helm 4 reports that as a conflict: %s", limitReleased, output)
-	}
-	r.must(output, err)
+	r.must(command())
 	r.applied(target)
 }
 
@@ -247,7 +243,7 @@ func (r *chartRelease) reinstallFromBackups() {
 	}
 	r.deployOverPatches(revision)
 	if r.patched && r.start.helm3 {
-		// Helm 3 sends only what differs between two revisions, and the released chart has the same setting.
+		// Helm 3 sends only what differs between two revisions, and the previous one may have the same setting.
 		r.must(r.kubectl("", "patch", "etcdcluster", "demo", "--field-manager=etcd-admin", "--type=merge", "--patch",
 			`spec: {backup: {encryption: {recipients: []}}}`))
 	}

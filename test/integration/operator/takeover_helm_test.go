@@ -26,13 +26,21 @@ func (s *scene) upgradeReleaseWith(values string) {
 // helmUpgrade installs or upgrades the release shop of the cluster chart.
 func (s *scene) helmUpgrade(values string, flags ...string) {
 	s.Helper()
-	helm := exec.CommandContext(s.Context(), filepath.Join(root, "build", "bin", "helm"),
-		"upgrade", "shop", filepath.Join(root, "charts", "etcd-cluster"), "--install",
-		"--kubeconfig", env.Kubeconfig, "--namespace", s.namespace, "--set", values)
-	helm.Args = append(helm.Args, flags...)
-	if output, err := helm.CombinedOutput(); err != nil {
+	if output, err := s.tryHelmUpgrade(values, flags...); err != nil {
 		s.Fatalf("helm upgrade with %s: %v: %s", values, err, output)
 	}
+}
+
+func (s *scene) tryHelmUpgrade(values string, flags ...string) (string, error) {
+	chart := filepath.Join(root, "charts", "etcd-cluster")
+	return s.runHelm(append([]string{"upgrade", "shop", chart, "--install", "--set", values}, flags...)...)
+}
+
+func (s *scene) runHelm(arguments ...string) (string, error) {
+	arguments = append(arguments, "--kubeconfig", env.Kubeconfig, "--namespace", s.namespace)
+	helm := exec.CommandContext(s.Context(), filepath.Join(root, "build", "bin", "helm"), arguments...)
+	output, err := helm.CombinedOutput()
+	return string(output), err
 }
 
 // prepareHelmRelease hands a running cluster over to a Helm release, and changes a value.

@@ -73,6 +73,12 @@ var samples = []sample{
 	{"leases", "restore-with-leases.tar.gz", (*scene).prepareRestoreWithLeases, (*scene).checkRestoreWithLeases},
 	{"lag", "lagged-archive.tar.gz", (*scene).prepareLaggedArchive, (*scene).checkLaggedArchive},
 	{"root", "changed-root-password.tar.gz", (*scene).prepareChangedRootPassword, (*scene).checkChangedRootPassword},
+	{"generated", "generated-root-password.tar.gz", (*scene).prepareGeneratedPassword, (*scene).checkGeneratedPassword},
+	{"protected", "retained-protections.tar.gz", (*scene).prepareProtectedPVC, (*scene).checkProtectedPVC},
+	{"continued", "continued-cluster.tar.gz", (*scene).prepareContinuedCluster, (*scene).checkContinuedCluster},
+	{"imported", "imported-file.tar.gz", (*scene).prepareImportedFile, (*scene).checkImportedFile},
+	{"emptied", "restore-without-previous-data.tar.gz", (*scene).prepareEmptiedVolume, (*scene).checkEmptiedVolume},
+	{"quorum", "restore-after-quorum-loss.tar.gz", (*scene).prepareLostQuorum, (*scene).checkLostQuorum},
 }
 
 func (s sample) namespace(release string) string {

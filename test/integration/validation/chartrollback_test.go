@@ -221,13 +221,13 @@ func TestClusterChart_DoesNotChooseUnencryptedBackups(t *testing.T) {
 
 // The operator has no copy if it is not running, or if another application has a Secret with that name.
 func TestClusterChart_KeepsAPasswordThatIsOnlyInItsSecret(t *testing.T) {
-	const released, password = "test/releases/a3958ff8/etcd-cluster.tgz", "{.data.etcd-root-password}"
+	const released, password = "test/releases/50abe332/etcd-cluster.tgz", "{.data.etcd-root-password}"
 	for _, taken := range []bool{false, true} {
 		r := newRelease(t, "fullnameOverride=demo")
-		r.succeeds("helm", "install", "demo", released, "--set", r.fixed)
+		r.succeeds("helm", "install", "demo", released, "--set", r.fixed+",auth.rbac.rootPassword=only-in-this-secret")
 		want, _ := r.run("kubectl", "get", "secret/demo", "--output=jsonpath="+password)
-		if len(want) < 32 {
-			t.Fatalf("the password is %q", want)
+		if want == "" {
+			t.Fatal("the Secret has no password")
 		}
 		if taken {
 			r.succeeds("kubectl", "create", "secret", "generic", "demo-root", "--from-literal=password=other")
