@@ -258,8 +258,8 @@ func orderRestore(s *State, action restoreplan.Action, incarnation uint8) (step 
 		step.Kind, step.Member = TakingBack, uint8(memberOf(a.Member))
 	case restoreplan.AbandonPod:
 		step.Kind, step.Member = Abandoning, uint8(memberOf(a.Member))
-	case restoreplan.StartAgent:
-		if a.Kind != restoreplan.Compare {
+	case restoreplan.AgentStep:
+		if a.JobStep == reporting.StartJob && a.Kind != restoreplan.Compare {
 			step.Kind, step.Member, step.Job = Starting, uint8(memberOf(a.Member)), uint8(slices.Index(agentKinds[:], a.Kind))
 		}
 	}
@@ -280,9 +280,11 @@ func (w *World) actRestore(s *State, action restoreplan.Action, step LateRestore
 		if r.Deleting {
 			s.dropRestore()
 		}
-	case restoreplan.StartAgent:
-		r.Compare = Job{Exists: true, Of: r.Number}
-	case restoreplan.RemoveAgent:
+	case restoreplan.AgentStep:
+		if a.JobStep == reporting.StartJob {
+			r.Compare = Job{Exists: true, Of: r.Number}
+			return true
+		}
 		if a.Kind == restoreplan.Compare {
 			r.Compare = Job{}
 			return true
@@ -385,9 +387,10 @@ func describeRestore(action restoreplan.Action) string {
 		return "takes back " + a.Member
 	case restoreplan.AbandonPod:
 		return "deletes by force the pod of " + a.Member
-	case restoreplan.StartAgent:
-		return fmt.Sprintf("starts the agent %s for %q", a.Kind, a.Member)
-	case restoreplan.RemoveAgent:
+	case restoreplan.AgentStep:
+		if a.JobStep == reporting.StartJob {
+			return fmt.Sprintf("starts the agent %s for %q", a.Kind, a.Member)
+		}
 		return fmt.Sprintf("removes the agent %s %d", a.Kind, a.Index)
 	}
 	return fmt.Sprintf("%T", action)

@@ -146,8 +146,8 @@ func leavesOne(o restoreplan.Observation) restoreplan.Decision {
 	}
 	d := restoreplan.Decide(o)
 	return less(d, func(action restoreplan.Action) bool {
-		remove, is := action.(restoreplan.RemoveAgent)
-		return is && remove.AgentKey == restoreplan.AgentKey{Kind: restoreplan.Fill}
+		step, _ := action.(restoreplan.AgentStep)
+		return step.JobStep == reporting.RemoveJob && step.AgentKey == restoreplan.AgentKey{Kind: restoreplan.Fill}
 	})
 }
 
@@ -174,7 +174,7 @@ func skips(kind restoreplan.Kind) func(restoreplan.Observation) restoreplan.Deci
 	return believes(func(o *restoreplan.Observation) {
 		o.Agents = maps.Clone(o.Agents)
 		for i := range o.Recorded.Members {
-			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = reporting.Job{Ended: true}
+			o.Agents[restoreplan.AgentKey{Kind: kind, Index: i}] = reporting.Job{Exists: true, Ended: true}
 		}
 	})
 }
@@ -191,7 +191,8 @@ func confirmsEarly(o restoreplan.Observation) restoreplan.Decision {
 	d := restoreplan.Decide(o)
 	key := restoreplan.AgentKey{Kind: restoreplan.Confirm}
 	if o.Recorded.Phase == v1alpha1.RestorePhaseStarting && !o.Agents[key].Exists {
-		d.Actions = append(d.Actions, restoreplan.StartAgent{AgentKey: key, Member: o.Recorded.Members[0]})
+		start := restoreplan.AgentStep{JobStep: reporting.StartJob, AgentKey: key, Member: o.Recorded.Members[0]}
+		d.Actions = append(d.Actions, start)
 	}
 	return d
 }

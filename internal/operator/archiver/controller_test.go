@@ -184,7 +184,12 @@ func TestAnArchiverThatIsRefused(t *testing.T) {
 	a.change(func(c *v1alpha1.EtcdCluster) { c.Spec.Backup.Continuous.KeepFor = metav1.Duration{Duration: time.Hour} })
 	// The one that runs keeps up. Each change of the status starts another round, so that there must be one only.
 	a.is(1)
-	for _, want := range [][]string{{"apply demo-archiver", "report demo"}, {"apply demo-archiver"}} {
+	a.Writes = nil
+	_, err := controllertest.Run(t.Context(), a.reconciler, controllertest.Request)
+	if err == nil || !slices.Equal(a.Writes, []string{"apply demo-archiver"}) {
+		t.Errorf("the first attempt writes %v: %v", a.Writes, err)
+	}
+	for _, want := range [][]string{{"report demo", "apply demo-archiver"}, {"apply demo-archiver"}} {
 		a.Writes = nil
 		if _, err := controllertest.Run(t.Context(), a.reconciler, controllertest.Request); err == nil || !strings.Contains(a.Condition("Archived"), "a policy denied it") || !slices.Equal(a.Writes, want) {
 			t.Errorf("it says %q, and writes %v: %v", a.Condition("Archived"), a.Writes, err)
@@ -260,6 +265,7 @@ func TestArchiverTakesNothingOver(t *testing.T) {
 	if err := a.Create(context.Background(), foreign); err != nil {
 		t.Fatal(err)
 	}
+	_, _ = controllertest.Run(t.Context(), a.reconciler, controllertest.Request) // The retry reports the refusal.
 	if _, err := controllertest.Run(context.Background(), a.reconciler, controllertest.Request); err == nil || !strings.Contains(a.Condition("Archived"), "Deployment demo-archiver exists but does not belong to this cluster") {
 		t.Errorf("it says %q: %v", a.Condition("Archived"), err)
 	}

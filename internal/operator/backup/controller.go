@@ -4,8 +4,6 @@ package backup
 
 import (
 	"context"
-	"errors"
-	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -19,12 +17,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
-	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/metrics"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/slots"
 )
@@ -68,6 +66,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if err != nil {
 		return nil, err
 	}
+	observed.Refused = r.Refused(backup).CauseFor(reporting.StartJob.StepName())
 	decision := r.decide(ctx, observed)
 	written := Status(observed.Object, decision.Report)
 	metrics.BackupMissing(name.Namespace, name.Name, backup.Spec.ClusterRef.Name, written.Conditions)
@@ -79,25 +78,9 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		Object: backup, Status: &written, Recorded: own, Events: decision.Events, RequeueAfter: decision.RequeueAfter,
 		Steps: []reconcile.Step{func(ctx context.Context) error {
 			r.updateSlot(name, decision.Report)
-			err := r.Executor.Do(ctx, observed, decision.Actions)
-			if !reconcile.IsRefusal(err) {
-				return err
-			}
-			return errors.Join(err, r.reportRefusal(ctx, observed, decision, written, err))
+			return r.Executor.Do(ctx, observed, decision.Actions)
 		}},
 	}, nil
-}
-
-// reportRefusal tells people why an agent cannot be made.
-func (r *Reconciler) reportRefusal(ctx context.Context, observed Observed, decided backupplan.Decision, recorded v1alpha1.EtcdBackupStatus, err error) error {
-	i := slices.IndexFunc(decided.Actions, func(a backupplan.Action) bool { _, starts := a.(backupplan.StartAgent); return starts })
-	if i < 0 {
-		return nil
-	}
-	start, _ := decided.Actions[i].(backupplan.StartAgent)
-	report, events := decided.Report.Refused(observed.Now, start.Kind, reconcile.Refusal(err))
-	written := Status(observed.Object, report)
-	return r.Report(ctx, &reconcile.Result{Object: observed.Object.EtcdBackup, Status: &written, Recorded: &recorded, Events: events})
 }
 
 // Watch implements [reconcile.Controller].

@@ -10,6 +10,7 @@ import (
 	backupplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/backup/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -24,25 +25,24 @@ func (w *Executor) Do(ctx context.Context, o Observed, actions []backupplan.Acti
 			return w.SetFinalizer(ctx, o.Object.EtcdBackup, true)
 		case backupplan.RemoveFinalizer:
 			return w.SetFinalizer(ctx, o.Object.EtcdBackup, false)
-		case backupplan.StartAgent:
-			return w.startBackupAgent(ctx, o, step.Kind)
-		case backupplan.RemoveAgent:
-			return jobs.Remove(ctx, w.Writer, o.Agents[step.Kind])
-		case backupplan.AbandonAgent:
-			return jobs.Abandon(ctx, w.Writer, o.Agents[step.Kind])
+		case backupplan.AgentStep:
+			return w.agentStep(ctx, o, step)
 		}
 		return fmt.Errorf("unknown action %T", action)
 	})
 }
 
-// startBackupAgent makes a Job, unless the EtcdBackup is gone, or going: then only its data may be removed.
-func (w *Executor) startBackupAgent(ctx context.Context, o Observed, kind task.Kind) error {
-	live := &v1alpha1.EtcdBackup{}
-	if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(o.Object.EtcdBackup), live); err != nil {
-		return err
+// agentStep starts no agent for an EtcdBackup that is gone. For a terminating one, it starts only the deletion.
+func (w *Executor) agentStep(ctx context.Context, o Observed, step backupplan.AgentStep) error {
+	if step.JobStep == reporting.StartJob {
+		live := &v1alpha1.EtcdBackup{}
+		if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(o.Object.EtcdBackup), live); err != nil {
+			return err
+		}
+		if live.UID != o.Object.UID || (live.DeletionTimestamp != nil) != (step.Kind == task.Delete) {
+			return &kube.StaleError{What: fmt.Sprintf("EtcdBackup %s is deleted or terminating", o.Object.Name)}
+		}
 	}
-	if live.UID != o.Object.UID || (live.DeletionTimestamp != nil) != (kind == task.Delete) {
-		return &kube.StaleError{What: fmt.Sprintf("EtcdBackup %s is deleted or terminating", o.Object.Name)}
-	}
-	return jobs.Start(ctx, w.Writer, o.Object.Agent(kind))
+	agent := func() jobs.Agent { return o.Object.Agent(step.Kind) }
+	return jobs.Execute(ctx, w.Writer, step.JobStep, o.Agents[step.Kind], agent)
 }

@@ -17,9 +17,14 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/executortest"
 )
+
+func start(kind task.Kind) backupplan.Action {
+	return backupplan.AgentStep{JobStep: reporting.StartJob, Kind: kind}
+}
 
 func TestTheFinalizerOfABackup(t *testing.T) {
 	s := executortest.NewServer(t, executortest.ABackup())
@@ -71,7 +76,8 @@ func TestStartOfABackupsAgents(t *testing.T) {
 	} {
 		s := executortest.NewServer(t, c.live)
 		o := backupctrl.Observed{Object: catalog.Backup{EtcdBackup: executortest.ABackup(), Cluster: executortest.Observed().Desired, Agents: executortest.Agents}}
-		err := (&backupctrl.Executor{Writer: &kube.Writer{Client: s, Live: s}}).Do(context.Background(), o, []backupplan.Action{backupplan.StartAgent{Kind: c.kind}})
+		executor := &backupctrl.Executor{Writer: &kube.Writer{Client: s, Live: s}}
+		err := executor.Do(context.Background(), o, []backupplan.Action{start(c.kind)})
 		made := s.Exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: naming.BackupJob("nightly", c.kind)}})
 		if executortest.IsStale(err) != c.stale || made == c.stale || !c.stale && err != nil {
 			t.Errorf("%s: %v, made %v", name, err, made)
@@ -79,7 +85,8 @@ func TestStartOfABackupsAgents(t *testing.T) {
 	}
 	theirs := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "theirs"}}
 	s := executortest.NewServer(t, executortest.ABackup(), theirs)
-	if err := s.Backup(t, nil, backupplan.StartAgent{Kind: task.Backup}); !executortest.IsStale(err) || !strings.Contains(err.Error(), "Job nightly-backup already exists") {
+	err := s.Backup(t, nil, start(task.Backup))
+	if !executortest.IsStale(err) || !strings.Contains(err.Error(), "Job nightly-backup already exists") {
 		t.Errorf("the name is taken: %v", err)
 	}
 }

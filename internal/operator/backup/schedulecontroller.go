@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -51,6 +50,7 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	}
 	markOutdated(&observed, cluster, made, restores)
 	failed := r.markCorrected(ctx, &observed, cluster, made)
+	observed.Refused = r.Refused(cluster).CauseFor(reconcile.CreateStep)
 	decision, err := schedule.Decide(observed)
 	result := backedUp(cluster, decision.Condition)
 	if err != nil {
@@ -59,7 +59,7 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	metrics.Backups(cluster, made, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})
 	result.Steps, result.RequeueAfter = r.deletions(made, decision), decision.RequeueAfter
 	if decision.Create != nil {
-		result.Steps = slices.Insert(result.Steps, 0, r.create(cluster, observed, decision))
+		result.Steps = slices.Insert(result.Steps, 0, r.create(cluster, decision))
 	}
 	if failed && result.RequeueAfter > correctionPoll {
 		result.RequeueAfter = correctionPoll
@@ -117,20 +117,14 @@ func markUsed(ctx context.Context, cached, live client.Reader, cluster *v1alpha1
 	return all.Items, nil
 }
 
-// create returns the step that creates the due backup, and reports a refusal in the condition.
-func (r *ScheduleReconciler) create(
-	cluster *v1alpha1.EtcdCluster, o schedule.Observation, d schedule.Decision,
-) reconcile.Step {
+// create returns the step that creates the due backup.
+func (r *ScheduleReconciler) create(cluster *v1alpha1.EtcdCluster, d schedule.Decision) reconcile.Step {
 	return func(ctx context.Context) error {
 		backup := ScheduledBackup(cluster, d.Create.Name, d.Create.Scheduled, d.Create.Verify)
 		if settings, err := r.storeSettings(ctx, cluster); err == nil { // Without them, only the time triggers a retry.
 			backup.Annotations[naming.AnnotationStoreSettings] = settings
 		}
-		err := r.Create(cluster, backup)(ctx)
-		if cause := reconcile.Refusal(err); cause != "" {
-			return errors.Join(err, r.Report(ctx, backedUp(cluster, o.Refused(d, cause))))
-		}
-		return err
+		return r.Create(cluster, backup)(ctx)
 	}
 }
 

@@ -163,6 +163,7 @@ func TestSchedule_ReportsARefusedBackupUntilItExists(t *testing.T) {
 	s.Controller = &backupctrl.ScheduleReconciler{Frame: s.Frame}
 	unlimited := s.Frame.Writer.Client
 	s.Frame.Writer.Client = exhaustedQuota{unlimited}
+	_, _ = s.Reconcile() // The retry reports the refusal.
 	for _, writes := range []bool{true, false} {
 		_, err := s.Reconcile()
 		said := s.Condition("BackedUp")

@@ -90,18 +90,10 @@ func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, o plan.Observation,
 		changed := cluster.DeepCopy()
 		delete(changed.Annotations, v1alpha1.AnnotationContinue)
 		result.Steps = []reconcile.Step{func(ctx context.Context) error { return r.Writer.Patch(ctx, cluster, changed) }}
-	case d.DeleteJob: // The agent only reads and adds objects, so the next Job need not wait for its pod.
-		result.Steps = []reconcile.Step{func(ctx context.Context) error { return jobs.Abandon(ctx, r.Writer, o.Job) }}
-	case d.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():
+	case d.Job == reporting.StartJob && o.IsPeriodic() && !r.periodic.TryAccept():
 		result.RequeueAfter = wait.Jitter(plan.ShortInterval/2, 2)
-	case d.StartJob && (o.Waiting || r.checks.TryAccept()):
-		result.Steps = []reconcile.Step{func(ctx context.Context) error {
-			err := jobs.Start(ctx, r.Writer, agent)
-			if o.Problem = reconcile.Refusal(err); o.Problem == "" {
-				return err
-			}
-			return r.Report(ctx, report(cluster, o, plan.Decide(o)))
-		}}
+	case d.Job != reporting.StartJob, o.Waiting, r.checks.TryAccept():
+		result.Steps = jobs.Steps(r.Writer, d.Job, o.Job, func() jobs.Agent { return agent })
 	}
 	return result
 }

@@ -65,7 +65,8 @@ func (r *Reconciler) observe(ctx context.Context, c resources.Cluster, waiting b
 	if due {
 		o.Job.Outdated = o.Job.Exists && o.Job.Hash != agent.Hash()
 		store := catalog.StoreProblem(ctx, r.Reader, catalog.OwnArchive(c, r.agents), nil)
-		o.Problem = cmp.Or(store.Message, r.missingIdentity(ctx, c, agent))
+		refused := r.Refused(c.EtcdCluster).CauseFor(reporting.StartJob.StepName())
+		o.Problem = cmp.Or(store.Message, r.missingIdentity(ctx, c, agent), refused)
 	}
 	return o, agent, err
 }

@@ -43,7 +43,7 @@ type Agent struct {
 	AgentOf string
 	// Scratch adds an emptyDir volume for a database. Agents with an EtcdImage always have one.
 	Scratch bool
-	// IDs are the user and group of the pod. [Start] sets them.
+	// IDs are the user and group of the pod. [Prepare] sets them.
 	IDs resources.PodIDs
 	// Image is the operator's, which has the agent's program.
 	Image string

@@ -56,20 +56,27 @@ func RemoveDeployment(ctx context.Context, w *kube.Writer, live *appsv1.Deployme
 // DeploymentBuilder returns the desired Deployment of an archiver, a copier or a mirror.
 type DeploymentBuilder func(resources.Cluster, Agents) (*appsv1.Deployment, error)
 
-// ApplyAndReport builds and applies an agent's Deployment, and then reports what was seen of it, or why it was refused.
-// Only one of the two is reported: each status change starts another reconcile, so they would replace each other forever.
+// ApplyAndReport applies an agent's Deployment, and then reports seen, which describes that Deployment. While the API
+// server refuses it, the status from refused is reported instead.
 func (a Agents) ApplyAndReport(r *reconcile.Frame, c resources.Cluster, build DeploymentBuilder, live *appsv1.Deployment,
 	seen *reconcile.Result, refused func(why string) *reconcile.Result,
 ) *reconcile.Result {
-	first := func(ctx context.Context) error {
+	const step = "ApplyDeployment"
+	apply := reconcile.Named(step, func(ctx context.Context) error {
 		wanted, err := build(c, a)
 		if err == nil {
 			err = ApplyDeployment(ctx, r.Writer, c, wanted, live)
 		}
-		if why := reconcile.Refusal(err); why != "" {
-			seen = refused(why)
+		if reconcile.IsRefusal(err) {
+			return err
 		}
 		return errors.Join(err, r.Report(ctx, seen))
+	})
+	result := &reconcile.Result{}
+	if cause := r.Refused(c.EtcdCluster).CauseFor(step); cause != "" {
+		result = refused(cause)
 	}
-	return &reconcile.Result{Steps: append([]reconcile.Step{first}, seen.Steps...), RequeueAfter: seen.RequeueAfter}
+	result.Steps = append([]reconcile.Step{apply}, seen.Steps...)
+	result.RequeueAfter = seen.RequeueAfter
+	return result
 }

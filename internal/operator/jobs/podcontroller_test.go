@@ -57,6 +57,7 @@ func TestAnAgentThatMayNotBeMade(t *testing.T) {
 	s := controllertest.NewSituation(t, cluster, backup, claim)
 	s.Controller = backupctrl.NewReconciler(s.Frame, controllertest.Agents)
 	s.FailOn("create", "demo-backup", apierrors.NewForbidden(schema.GroupResource{Group: "batch", Resource: "jobs"}, "demo-backup", errors.New("a policy denied the request")))
+	_, _ = s.Reconcile() // The retry reports the refusal.
 	for n := range 3 {
 		if _, err := s.Reconcile(); !apierrors.IsForbidden(err) {
 			t.Fatalf("it is %v", err)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
@@ -42,8 +43,31 @@ func prepare(ctx context.Context, w *kube.Writer, agent Agent, hash string) (job
 	return job, nil
 }
 
-// Start creates the Job of an agent.
-func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
+// Execute runs a step for a Job. It calls agent only to start one.
+func Execute(ctx context.Context, w *kube.Writer, step reporting.JobStep, job reporting.Job, agent func() Agent) error {
+	switch step {
+	case reporting.StartJob:
+		return start(ctx, w, agent())
+	case reporting.RemoveJob:
+		return deleteJob(ctx, w, job, metav1.DeletePropagationForeground)
+	case reporting.AbandonJob:
+		return deleteJob(ctx, w, job, metav1.DeletePropagationBackground)
+	case reporting.KeepJob:
+	}
+	return nil
+}
+
+// Steps returns [Execute] as the steps of a reconcile, for a plan without a list of actions.
+func Steps(w *kube.Writer, step reporting.JobStep, job reporting.Job, agent func() Agent) []reconcile.Step {
+	if step == reporting.KeepJob {
+		return nil
+	}
+	return []reconcile.Step{reconcile.Named(step.StepName(), func(ctx context.Context) error {
+		return Execute(ctx, w, step, job, agent)
+	})}
+}
+
+func start(ctx context.Context, w *kube.Writer, agent Agent) error {
 	job, err := Prepare(ctx, w, agent)
 	if err != nil {
 		return err
@@ -56,16 +80,6 @@ func Start(ctx context.Context, w *kube.Writer, agent Agent) error {
 		return fmt.Errorf("creating Job %s/%s: %w", agent.Namespace, agent.Name, err)
 	}
 	return nil
-}
-
-// Remove deletes a Job after its pods, so that no pod is left when the Job is gone.
-func Remove(ctx context.Context, w *kube.Writer, job reporting.Job) error {
-	return deleteJob(ctx, w, job, metav1.DeletePropagationForeground)
-}
-
-// Abandon deletes a Job immediately, even if its deletion already waits for its pods.
-func Abandon(ctx context.Context, w *kube.Writer, job reporting.Job) error {
-	return deleteJob(ctx, w, job, metav1.DeletePropagationBackground)
 }
 
 func deleteJob(ctx context.Context, w *kube.Writer, job reporting.Job, policy metav1.DeletionPropagation) error {

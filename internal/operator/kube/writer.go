@@ -63,6 +63,9 @@ func (w *Writer) Patch(ctx context.Context, before, changed client.Object, optio
 func InOrder[Action any](ctx context.Context, actions []Action, do func(Action) error) error {
 	for _, action := range actions {
 		_, step, _ := strings.Cut(fmt.Sprintf("%T", action), ".")
+		if named, is := any(action).(interface{ StepName() string }); is {
+			step = named.StepName()
+		}
 		if err := do(action); err != nil {
 			return &StepError{Step: step, Err: err}
 		}

@@ -56,6 +56,8 @@ func (r *MirrorReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 	for _, action := range d.Actions {
 		result.Steps = append(result.Steps, func(ctx context.Context) error { return r.execute(ctx, o, action) })
 	}
+	agent := func() jobs.Agent { return CutOverAgent(o.cluster, r.Agents) }
+	result.Steps = append(result.Steps, jobs.Steps(r.Writer, d.CutOver, o.CutOver, agent)...)
 	if !d.ApplyDeployment {
 		return result, nil
 	}

@@ -174,6 +174,7 @@ func TestMirror_NotReadyForCutOverDuringRestore(t *testing.T) {
 func TestAMirrorThatIsRefused(t *testing.T) {
 	m := newMirroring(t)
 	m.FailOn("apply", "demo-mirror", apierrors.NewForbidden(schema.GroupResource{Resource: "deployments"}, "demo-mirror", errors.New("a policy denied it")))
+	_, _ = controllertest.Run(t.Context(), m.reconciler, controllertest.Request) // The retry reports the refusal.
 	for range 2 {
 		m.Writes = nil
 		if _, err := controllertest.Run(t.Context(), m.reconciler, controllertest.Request); !apierrors.IsForbidden(err) {

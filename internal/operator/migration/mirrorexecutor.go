@@ -19,12 +19,6 @@ func (r *MirrorReconciler) execute(ctx context.Context, o *observedMirror, actio
 		return r.Writer.DeleteExactly(ctx, "Deployment", o.live, o.live.UID, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	case plan.AbandonMirror:
 		return jobs.RemoveDeployment(ctx, r.Writer, o.live)
-	case plan.StartCutOver:
-		return jobs.Start(ctx, r.Writer, CutOverAgent(o.cluster, r.Agents))
-	case plan.RemoveCutOver:
-		return jobs.Remove(ctx, r.Writer, o.CutOver)
-	case plan.AbandonCutOver:
-		return jobs.Abandon(ctx, r.Writer, o.CutOver)
 	default:
 		return fmt.Errorf("unknown mirror action %s", action)
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -31,6 +32,8 @@ type Controller interface {
 	Watch(b *builder.Builder, from Sources)
 	// Report writes the status and the events of a result. A controller gets it by embedding a [Frame].
 	Report(ctx context.Context, result *Result) error
+	// rememberRefusal comes from the Frame, too.
+	rememberRefusal(name client.ObjectKey, err error) (ended bool)
 }
 
 // Result is the outcome of [Controller.Plan]. It is empty if there is nothing to do.
@@ -49,12 +52,24 @@ type Result struct {
 	FinalStep func(context.Context) (ctrl.Result, error)
 	// RequeueAfter is when the next reconcile begins if nothing else starts one before; 0 means never.
 	RequeueAfter time.Duration
+	// Continue starts the next reconcile immediately, as a change of phase does.
+	Continue bool
 	// Priority is that of the next reconcile; nil leaves it as it was.
 	Priority *int
 }
 
 // Step changes something in Kubernetes or etcd.
 type Step func(context.Context) error
+
+// Named returns a step whose errors have a name, by which [RefusedStep.CauseFor] finds them.
+func Named(name string, step Step) Step {
+	return func(ctx context.Context) error {
+		if err := step(ctx); err != nil {
+			return &kube.StepError{Step: name, Err: err}
+		}
+		return nil
+	}
+}
 
 // Frame is what a controller needs to run: its clients and its event recorder.
 type Frame struct {
@@ -64,6 +79,8 @@ type Frame struct {
 	Events events.EventRecorder
 
 	rejections rejectionLimiter
+	// refusals has a [RefusedStep] for each object whose last step the API server has refused.
+	refusals sync.Map
 }
 
 // Reconciler runs a controller for controller-runtime.
@@ -83,14 +100,14 @@ func (r Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	err = r.Report(ctx, result)
-	for _, step := range result.Steps {
-		if err != nil {
-			break
-		}
-		err = step(ctx)
-	}
 	next := ctrl.Result{RequeueAfter: result.RequeueAfter}
+	if err = r.Report(ctx, result); err == nil {
+		err = run(ctx, result.Steps)
+		refusalEnded := r.rememberRefusal(request.NamespacedName, err)
+		if refusalEnded || result.Continue || result.changesPhase() {
+			next.RequeueAfter = Immediately
+		}
+	}
 	if err == nil && result.FinalStep != nil {
 		next, err = result.FinalStep(ctx)
 	}
@@ -100,6 +117,19 @@ func (r Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	}
 	return next, nil
 }
+
+// run takes the steps in their order, until one fails.
+func run(ctx context.Context, steps []Step) error {
+	for _, step := range steps {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Immediately is the shortest wait between two reconciles, because controller-runtime takes zero for none.
+const Immediately = time.Millisecond
 
 // RetryAfter returns when to retry after an error that is expected to pass, and otherwise 0.
 func RetryAfter(err error) time.Duration {

@@ -32,14 +32,55 @@ func Refusal(err error) string {
 	return reporting.Brief(errtext.Line(err))
 }
 
+// RefusedStep is a step that the API server has refused. The zero value means that there is none.
+type RefusedStep struct {
+	// Name is empty for a step without a name. Cause is the API server's error.
+	Name, Cause string
+}
+
+// CauseFor returns the cause if the step has this name, and otherwise "".
+func (s RefusedStep) CauseFor(name string) string {
+	if s.Name != name {
+		return ""
+	}
+	return s.Cause
+}
+
+// Refused returns the step that the API server refused in an earlier reconcile of an object, for its plan to report.
+// It is forgotten when all steps of a reconcile succeed.
+func (r *Frame) Refused(object client.Object) RefusedStep {
+	stored, _ := r.refusals.Load(client.ObjectKeyFromObject(object))
+	step, _ := stored.(RefusedStep)
+	return step
+}
+
+// rememberRefusal records the outcome of a reconcile's steps, and reports whether it ends a refusal. Any other error
+// does not show whether the refusal still holds.
+func (r *Frame) rememberRefusal(name client.ObjectKey, err error) (ended bool) {
+	switch {
+	case err == nil:
+		_, ended = r.refusals.LoadAndDelete(name)
+	case IsRefusal(err):
+		refused := RefusedStep{Cause: Refusal(err)}
+		if step, named := errors.AsType[*kube.StepError](err); named {
+			refused.Name = step.Step
+		}
+		r.refusals.Store(name, refused)
+	}
+	return ended
+}
+
+// CreateStep is the name of the steps that [Frame.Create] returns.
+const CreateStep = "Create"
+
 // Create is a step that makes an object for another one, unless one of its name exists. If the API server refuses that, people are told: there is no
 // object that could say so.
 func (r *Frame) Create(owner, object client.Object) Step {
-	return func(ctx context.Context) error {
+	return Named(CreateStep, func(ctx context.Context) error {
 		err := r.Writer.Create(ctx, object)
 		if refused := Refusal(err); refused != "" {
 			r.Events.Eventf(owner, nil, corev1.EventTypeWarning, v1alpha1.ReasonStepFailed, "Create", "%s", refused)
 		}
 		return err
-	}
+	})
 }

@@ -67,12 +67,12 @@ func RecoveryChanged() predicate.Predicate {
 	})
 }
 
-// FinalizerChanges are the changes that matter of objects which our finalizer holds: of the spec, the beginning of the deletion, and that somebody has taken the
-// finalizer away, as kubectl replace does. Without it, a deletion would leave half done what they stand for.
+// FinalizerChanges passes changes of the spec, the start of a deletion, and changes of the operator's finalizer. The
+// work starts when the finalizer is added, and kubectl replace removes it.
 func FinalizerChanges() predicate.Predicate {
 	held := func(object client.Object) bool { return controllerutil.ContainsFinalizer(object, naming.Finalizer) }
-	released := OnUpdate(func(before, now client.Object) bool { return held(before) && !held(now) })
-	return predicate.Or(predicate.GenerationChangedPredicate{}, DeletionChanged(), released)
+	changed := OnUpdate(func(before, now client.Object) bool { return held(before) != held(now) })
+	return predicate.Or(predicate.GenerationChangedPredicate{}, DeletionChanged(), changed)
 }
 
 // Notifier starts rounds when members begin or end to serve.

@@ -41,14 +41,46 @@ type Job struct {
 	LostOn string
 }
 
-// IsStranded reports whether the Job waits for a pod on an unreachable node, to replace it or to be deleted.
-func (j Job) IsStranded() bool { return j.LostOn != "" && (!j.Ended || j.Terminating) }
+// JobState is where a Job is in its life cycle. Switches over it have no default, so that the linter finds a forgotten
+// state.
+type JobState string
 
-// IsRemovable reports whether the Job is the operator's own, and is not being deleted yet.
-func (j Job) IsRemovable() bool { return j.Exists && !j.Foreign && !j.Terminating }
+// The states of a Job. A Job that is being deleted keeps its state until it is missing.
+const (
+	// JobMissing means that no Job has the name.
+	JobMissing JobState = "missing"
+	// JobForeign means that an unrelated Job has the name.
+	JobForeign JobState = "foreign"
+	// JobBlocked means that the agent has not started, or is about to retry. The message has the cause, if it is known.
+	JobBlocked JobState = "blocked"
+	// JobRunning means that the agent's container runs.
+	JobRunning JobState = "running"
+	// JobOnLostNode means that the Job waits for a pod on an unreachable node, to replace it or to be deleted.
+	JobOnLostNode JobState = "on a lost node"
+	// JobFailed means that the agent has not done its task, and that the Job will not retry.
+	JobFailed JobState = "failed"
+	// JobSucceeded means that the agent has done its task. Its result is lost if its pod has been deleted.
+	JobSucceeded JobState = "succeeded"
+)
 
-// IsWaiting reports whether the agent has not started, or is about to retry.
-func (j Job) IsWaiting() bool { return j.IsRemovable() && !j.Running && !j.Ended }
+// State returns the state of the Job.
+func (j Job) State() JobState {
+	switch {
+	case !j.Exists:
+		return JobMissing
+	case j.Foreign:
+		return JobForeign
+	case j.LostOn != "" && (!j.Ended || j.Terminating):
+		return JobOnLostNode
+	case j.Failed:
+		return JobFailed
+	case j.Ended:
+		return JobSucceeded
+	case j.Running:
+		return JobRunning
+	}
+	return JobBlocked
+}
 
-// NeedsNewPod reports whether the agent would start with an outdated pod. One that is running may finish.
-func (j Job) NeedsNewPod() bool { return j.Outdated && j.IsWaiting() }
+// IsOwn reports whether the Job exists and is not foreign.
+func (j Job) IsOwn() bool { return j.Exists && !j.Foreign }

@@ -37,7 +37,7 @@ func (r *Reader) confirmAgents(ctx context.Context, observed *Observed) error {
 		at := slices.IndexFunc(pods, func(pod corev1.Pod) bool { return inventory.IsMemberPod(c, &pod) && inventory.MemberOf(&pod) == member })
 		switch job := observed.Agents[key]; {
 		case at < 0 && (observed.Claims[member].LeftBehind || ptr.Deref(c.Spec.Size, 0) == 0):
-		case job.Exists && !job.Foreign:
+		case job.IsOwn():
 			// An earlier release created it, or the member has started since. Unless it already runs, it may never get the volume.
 			job.Outdated = true
 			observed.Agents[key] = job

@@ -32,9 +32,6 @@ type Reconciler struct {
 	*reconcile.Frame
 	Reader   *Reader
 	Executor *Executor
-
-	// refusals has the API server's error for each restore whose last step it refused. It is only reported.
-	refusals reconcile.Memory[string]
 }
 
 // NewReconciler returns the controller of EtcdRestore.
@@ -52,7 +49,6 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 		return nil, err
 	}
 	if !found {
-		r.refusals.Forget(name)
 		metrics.ForgetRestore(name.Namespace, name.Name)
 		return &reconcile.Result{}, nil
 	}
@@ -60,7 +56,7 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	if restore.Spec.Keys != nil {
 		plan = r.planKeys
 	}
-	result, err := plan(ctx, restore, r.refusals.Of(name))
+	result, err := plan(ctx, restore)
 	if err != nil {
 		return nil, err
 	}
@@ -69,18 +65,18 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	return result, nil
 }
 
-func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
+func (r *Reconciler) planKeys(ctx context.Context, restore *v1alpha1.EtcdRestore) (*reconcile.Result, error) {
 	keyRestores := keys.Reconciler{Frame: r.Frame, Agents: r.Reader.Agents, UnfinishedRestores: r.Reader.UnfinishedRestores}
 	keyRestores.Progress, keyRestores.Request = r.Reader.Progress, r.Reader.Request
-	return keyRestores.Plan(ctx, restore, restoreplan.Report(restore.Status), refusal)
+	return keyRestores.Plan(ctx, restore)
 }
 
-func (r *Reconciler) planWhole(ctx context.Context, restore *v1alpha1.EtcdRestore, refusal *string) (*reconcile.Result, error) {
+func (r *Reconciler) planWhole(ctx context.Context, restore *v1alpha1.EtcdRestore) (*reconcile.Result, error) {
 	observed, err := r.Reader.Observe(ctx, restore)
 	if err != nil {
 		return nil, err
 	}
-	observed.APIError = *refusal
+	observed.APIError = r.Refused(restore).Cause
 	decision := restoreplan.Decide(observed.Observation)
 	if observed.NeedsPreflight(decision) {
 		if observed.Preflight, err = r.preflight(ctx, observed); err != nil {
@@ -95,13 +91,9 @@ func (r *Reconciler) planWhole(ctx context.Context, restore *v1alpha1.EtcdRestor
 	return &reconcile.Result{
 		Object: restore, Status: &written, Recorded: &restore.Status, Events: decision.Events,
 		Steps: []reconcile.Step{func(ctx context.Context) error {
-			err := r.Executor.Do(ctx, observed, decision.Actions)
-			if refused := reconcile.Refusal(err); refused != "" || err == nil {
-				*refusal = refused // The next reconcile reports it.
-			}
-			return err
+			return r.Executor.Do(ctx, observed, decision.Actions)
 		}},
-		RequeueAfter: decision.RequeueAfter,
+		RequeueAfter: decision.RequeueAfter, Continue: decision.Continue,
 	}, nil
 }
 

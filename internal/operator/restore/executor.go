@@ -22,6 +22,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/lifecycle"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	restoreplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/restore/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/together"
@@ -73,12 +74,8 @@ func (w *Executor) doRestore(ctx context.Context, o Observed, action restoreplan
 		return w.noteOnClaims(ctx, o, step.Member, func(claim *corev1.PersistentVolumeClaim) { delete(claim.Annotations, naming.AnnotationRemoved) })
 	case restoreplan.AbandonPod:
 		return w.abandonPod(ctx, o, step.Member)
-	case restoreplan.StartAgent:
-		return w.startRestoreAgent(ctx, o, step)
-	case restoreplan.RemoveAgent:
-		return jobs.Remove(ctx, w.Writer, o.Agents[step.AgentKey])
-	case restoreplan.AbandonAgent:
-		return jobs.Abandon(ctx, w.Writer, o.Agents[step.AgentKey])
+	case restoreplan.AgentStep:
+		return w.agentStep(ctx, o, step)
 	}
 	return fmt.Errorf("unknown action %T", action)
 }
@@ -102,10 +99,13 @@ func (w *Executor) prepare(ctx context.Context, o Observed, action restoreplan.A
 // changesCluster is whether a step changes the cluster or its volumes. One that comes late, as that of an operator which was paused right before
 // it, could undo what was decided since: the cluster may be as it was, and the restore be rolled back.
 func changesCluster(action restoreplan.Action) bool {
-	switch action.(type) {
-	case restoreplan.StopCluster, restoreplan.ResumeCluster, restoreplan.CommitRestore, restoreplan.MakeClaims, restoreplan.MarkClaims, restoreplan.StartAgent,
-		restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod, restoreplan.DeleteOutdatedPVCs:
+	switch step := action.(type) {
+	case restoreplan.StopCluster, restoreplan.ResumeCluster, restoreplan.CommitRestore, restoreplan.MakeClaims,
+		restoreplan.MarkClaims, restoreplan.LeaveClaims, restoreplan.TakeBackClaims, restoreplan.AbandonPod,
+		restoreplan.DeleteOutdatedPVCs:
 		return true
+	case restoreplan.AgentStep:
+		return step.JobStep == reporting.StartJob
 	}
 	return false
 }
@@ -253,9 +253,22 @@ func (w *Executor) abandonPod(ctx context.Context, o Observed, member string) er
 	return w.DeleteExactly(ctx, "pod", pod, pod.UID, client.GracePeriodSeconds(0))
 }
 
-// startRestoreAgent makes a Job, unless the cluster is no longer its own to work on: no agent may touch the volume of a member that may
-// run.
-func (w *Executor) startRestoreAgent(ctx context.Context, o Observed, step restoreplan.StartAgent) error {
+// agentStep starts or removes an agent. The Confirm agent of a running member is an ephemeral container.
+func (w *Executor) agentStep(ctx context.Context, o Observed, step restoreplan.AgentStep) error {
+	agent := func() jobs.Agent { return o.Target.Agent(step.AgentKey, step.Member) }
+	if step.JobStep == reporting.StartJob {
+		if err := w.checkAgentMayStart(ctx, o, step); err != nil {
+			return err
+		}
+		if container := o.InPod[step.Member]; step.Kind == restoreplan.Confirm && container != "" {
+			return w.startAgentInPod(ctx, agent(), naming.PodName(step.Member), container)
+		}
+	}
+	return jobs.Execute(ctx, w.Writer, step.JobStep, o.Agents[step.AgentKey], agent)
+}
+
+// checkAgentMayStart keeps agents away from a recreated cluster, and from the volume of a member that may run.
+func (w *Executor) checkAgentMayStart(ctx context.Context, o Observed, step restoreplan.AgentStep) error {
 	cluster := resources.Cluster{EtcdCluster: &v1alpha1.EtcdCluster{}}
 	if _, err := kube.Read(ctx, w.Live, client.ObjectKeyFromObject(o.Target.Cluster.EtcdCluster), cluster.EtcdCluster); err != nil {
 		return err
@@ -267,11 +280,7 @@ func (w *Executor) startRestoreAgent(ctx context.Context, o Observed, step resto
 	case moves && !cluster.Lifecycle().AwaitsFirstData() && cluster.Lifecycle().StoppedFor() != o.Target.Name:
 		return &kube.StaleError{What: fmt.Sprintf("EtcdCluster %s is not stopped for this restore", cluster.Name)}
 	}
-	agent := o.Target.Agent(step.AgentKey, step.Member)
-	if container := o.InPod[step.Member]; step.Kind == restoreplan.Confirm && container != "" {
-		return w.startAgentInPod(ctx, agent, naming.PodName(step.Member), container)
-	}
-	return jobs.Start(ctx, w.Writer, agent)
+	return nil
 }
 
 // startAgentInPod adds an agent to a member's pod as an ephemeral container. This does not restart the member.

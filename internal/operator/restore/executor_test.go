@@ -34,7 +34,8 @@ import (
 func TestALateStepOfARestore(t *testing.T) {
 	steps := map[string]restoreplan.Action{
 		"stop": restoreplan.StopCluster{}, "commit": restoreplan.CommitRestore{}, "resume": restoreplan.ResumeCluster{ClusterID: "c2"}, "mark": restoreplan.MarkClaims{Member: "demo-0", ClusterID: "c2"}, "leave": restoreplan.LeaveClaims{Member: "demo-0"},
-		"claims": restoreplan.MakeClaims{Member: "demo-1"}, "agent": restoreplan.StartAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Fill}, Member: "demo-0"},
+		"claims": restoreplan.MakeClaims{Member: "demo-1"},
+		"agent":  agentStep(reporting.StartJob, restoreplan.AgentKey{Kind: restoreplan.Fill}),
 	}
 	for name, step := range steps {
 		for _, late := range []bool{false, true} {
@@ -71,10 +72,14 @@ func TestALateStepOfARestore(t *testing.T) {
 }
 
 // A Job is removed by its UID: what has taken its name is left alone.
+func agentStep(step reporting.JobStep, key restoreplan.AgentKey) restoreplan.Action {
+	return restoreplan.AgentStep{JobStep: step, AgentKey: key, Member: "demo-0"}
+}
+
 func TestRemovalOfAgents(t *testing.T) {
 	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "nightly-backup", UID: "job-1"}}
 	s := executortest.NewServer(t, executortest.ABackup(), job)
-	remove := backupplan.RemoveAgent{Kind: task.Backup}
+	remove := backupplan.AgentStep{JobStep: reporting.RemoveJob, Kind: task.Backup}
 	if err := s.Backup(t, map[task.Kind]types.UID{}, remove); err != nil || !s.Exists(t, job.DeepCopy()) {
 		t.Errorf("one that was not seen is removed: %v", err)
 	}
@@ -87,13 +92,15 @@ func TestRemovalOfAgents(t *testing.T) {
 	s = executortest.NewServer(t, executortest.ARestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-fill-1", UID: "job-2"}})
 	o := s.ObserveRestore(t)
 	setJob(o, restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}, "job-2")
-	if err := s.Restore(o, restoreplan.RemoveAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1}}); err != nil || !slices.Equal(s.Writes, []string{"delete undo-fill-1"}) {
+	step := agentStep(reporting.RemoveJob, restoreplan.AgentKey{Kind: restoreplan.Fill, Index: 1})
+	if err := s.Restore(o, step); err != nil || !slices.Equal(s.Writes, []string{"delete undo-fill-1"}) {
 		t.Errorf("%v: %v", s.Writes, err)
 	}
 	s = executortest.NewServer(t, executortest.ARestore(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "undo-compare-0", UID: "job-3"}})
 	o = s.ObserveRestore(t)
 	setJob(o, restoreplan.AgentKey{Kind: restoreplan.Compare}, "job-3")
-	if err := s.Restore(o, restoreplan.AbandonAgent{AgentKey: restoreplan.AgentKey{Kind: restoreplan.Compare}}); err != nil || !slices.Equal(s.Writes, []string{"delete undo-compare-0"}) {
+	step = agentStep(reporting.AbandonJob, restoreplan.AgentKey{Kind: restoreplan.Compare})
+	if err := s.Restore(o, step); err != nil || !slices.Equal(s.Writes, []string{"delete undo-compare-0"}) {
 		t.Errorf("%v: %v", s.Writes, err)
 	}
 }
@@ -324,7 +331,7 @@ func TestStartOfARestoresAgents(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		err := s.Restore(o, restoreplan.StartAgent{AgentKey: c.key, Member: "demo-0"})
+		err := s.Restore(o, agentStep(reporting.StartJob, c.key))
 		made := s.Exists(t, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: restoreplan.JobName("undo", c.key)}})
 		if made != (c.says == "") || made && err != nil || !made && (!executortest.IsStale(err) || !strings.Contains(err.Error(), c.says)) {
 			t.Errorf("%s: made %v, %v", name, made, err)
@@ -336,7 +343,10 @@ func TestStartOfARestoresAgents(t *testing.T) {
 func TestFailedStepsOfRestores(t *testing.T) {
 	for step, action := range map[string]restoreplan.Action{
 		"AddFinalizer": restoreplan.AddFinalizer{}, "BackUp": restoreplan.BackUp{}, "StopCluster": restoreplan.StopCluster{}, "ResumeCluster": restoreplan.ResumeCluster{}, "MakeClaims": restoreplan.MakeClaims{Member: "demo-1"},
-		"MarkClaims": restoreplan.MarkClaims{Member: "demo-0"}, "LeaveClaims": restoreplan.LeaveClaims{Member: "demo-0"}, "StartAgent": restoreplan.StartAgent{}, "RemoveAgent": restoreplan.RemoveAgent{},
+		"MarkClaims":  restoreplan.MarkClaims{Member: "demo-0"},
+		"LeaveClaims": restoreplan.LeaveClaims{Member: "demo-0"},
+		"StartAgent":  agentStep(reporting.StartJob, restoreplan.AgentKey{}),
+		"RemoveAgent": agentStep(reporting.RemoveJob, restoreplan.AgentKey{}),
 	} {
 		s := executortest.NewServer(t, executortest.ARestore(), executortest.Held(), executortest.Claim(naming.ClaimName(naming.DataVolume, "demo-0")))
 		o := s.ObserveRestore(t)
@@ -354,7 +364,10 @@ func TestFailedStepsOfRestores(t *testing.T) {
 		}
 	}
 	// Without a look nothing is done.
-	for step, action := range map[string]restoreplan.Action{"MarkClaims": restoreplan.MarkClaims{Member: "demo-0"}, "StartAgent": restoreplan.StartAgent{}} {
+	for step, action := range map[string]restoreplan.Action{
+		"MarkClaims": restoreplan.MarkClaims{Member: "demo-0"},
+		"StartAgent": agentStep(reporting.StartJob, restoreplan.AgentKey{}),
+	} {
 		s := executortest.NewServer(t, executortest.ARestore(), executortest.Held())
 		o := s.ObserveRestore(t)
 		s.Fail = func(string, client.Object) error { return executortest.ErrBroken }
@@ -365,7 +378,8 @@ func TestFailedStepsOfRestores(t *testing.T) {
 	s := executortest.NewServer(t, executortest.ABackup())
 	s.Fail = func(string, client.Object) error { return executortest.ErrBroken }
 	o := backup.Observed{Object: catalog.Backup{EtcdBackup: executortest.ABackup(), Cluster: executortest.Observed().Desired, Agents: executortest.Agents}}
-	err := (&backup.Executor{Writer: &kube.Writer{Client: s, Live: s}}).Do(context.Background(), o, []backupplan.Action{backupplan.StartAgent{Kind: task.Backup}})
+	start := []backupplan.Action{backupplan.AgentStep{JobStep: reporting.StartJob, Kind: task.Backup}}
+	err := (&backup.Executor{Writer: &kube.Writer{Client: s, Live: s}}).Do(context.Background(), o, start)
 	if !errors.Is(err, executortest.ErrBroken) || !strings.Contains(err.Error(), "StartAgent") {
 		t.Error(err)
 	}

@@ -76,7 +76,7 @@ func TestKeyRestore_DuringEachOperation(t *testing.T) {
 		cluster, restores := inProgress(first)
 		reader := readerOf(t, append(restores, cluster)...)
 		keyRestores := keys.Reconciler{Frame: &reconcile.Frame{Reader: reader.Reader}, UnfinishedRestores: reader.UnfinishedRestores, Request: reader.Request}
-		result, err := keyRestores.Plan(t.Context(), restoreFor(operation.KeyRestore, "keys"), restoreplan.Report{}, new(string))
+		result, err := keyRestores.Plan(t.Context(), restoreFor(operation.KeyRestore, "keys"))
 		if err != nil {
 			t.Fatal(err)
 		}

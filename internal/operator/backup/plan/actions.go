@@ -16,20 +16,15 @@ type AddFinalizer struct{}
 // RemoveFinalizer removes it.
 type RemoveFinalizer struct{}
 
-// StartAgent makes a Job.
-type StartAgent struct{ Kind task.Kind }
-
-// RemoveAgent deletes a Job and its pods.
-type RemoveAgent struct{ Kind task.Kind }
-
-// AbandonAgent deletes a Job, and does not wait for its pods: nobody knows whether they run.
-type AbandonAgent struct{ Kind task.Kind }
+// AgentStep starts or removes the Job of an agent.
+type AgentStep struct {
+	reporting.JobStep
+	Kind task.Kind
+}
 
 func (AddFinalizer) action()    {}
 func (RemoveFinalizer) action() {}
-func (StartAgent) action()      {}
-func (RemoveAgent) action()     {}
-func (AbandonAgent) action()    {}
+func (AgentStep) action()       {}
 
 // Decision has the actions and the status that follow, and when the next round begins.
 type Decision struct {
@@ -37,4 +32,12 @@ type Decision struct {
 	Report       Report
 	Events       []reporting.Event
 	RequeueAfter time.Duration
+}
+
+// step adds a step for the Job of an agent, and a reconcile that checks its effect.
+func (d *Decision) step(step reporting.JobStep, kind task.Kind) {
+	if step != reporting.KeepJob {
+		d.Actions = append(d.Actions, AgentStep{step, kind})
+		d.requeueWithin(whileWaiting)
+	}
 }

@@ -54,8 +54,12 @@ func (o Observation) running(kind task.Kind, what string, agent reporting.Job) r
 	return doing
 }
 
-// starting says that an agent is started. If the API server has refused that, its words stay until there is one.
+// starting describes an agent that is being started. A recorded refusal stays until the Job exists, also across a
+// restart of the operator.
 func (o Observation) starting(condition, what string) reporting.Problem {
+	if o.Refused != "" {
+		return reporting.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: o.Refused}
+	}
 	if before := o.Recorded.Condition(condition); before.Reason == v1alpha1.ReasonAgentBlocked {
 		return reporting.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: before.Message}
 	}
@@ -87,24 +91,23 @@ func (o Observation) limit() time.Duration {
 	return min(startLimit+state.SlowestTransfer(o.Size), longest)
 }
 
-// endAgents removes agents that work although nobody waits for them. One that has failed is left for people to look at.
+// endAgents removes agents that are no longer needed. A failed Job stays, so that its logs can be read.
 func (o Observation) endAgents(d *Decision, kinds ...task.Kind) {
 	for _, kind := range kinds {
-		if agent := o.Agents[kind]; agent.IsRemovable() && !agent.Ended {
-			d.Actions = append(d.Actions, RemoveAgent{kind})
-			d.RequeueAfter = whileWaiting
+		if o.Agents[kind].State() != reporting.JobFailed {
+			o.removeAgent(d, kind)
 		}
 	}
 }
 
-// replaceAgent removes an agent that has not begun, for another one as the spec asks for it.
-func (o Observation) replaceAgent(d *Decision, kind task.Kind) {
-	d.Actions = append(d.Actions, RemoveAgent{kind})
-	d.RequeueAfter = whileWaiting
+// removeAgent removes the Job of an agent. One that still runs on a lost node does no harm: if two agents take the
+// same backup, the first one counts.
+func (o Observation) removeAgent(d *Decision, kind task.Kind) {
+	d.step(o.Agents[kind].RemoveStep(), kind)
 }
 
-// abandon gives an agent up whose node is lost. If it still runs, it does no harm: of two agents with the same backup the first one counts.
-func (o Observation) abandon(d *Decision, kind task.Kind) {
-	d.Actions = append(d.Actions, AbandonAgent{kind})
-	d.RequeueAfter = whileWaiting
+// awaitRemoval removes the Job of an agent, and waits until another one can start.
+func (o Observation) awaitRemoval(d *Decision, kind task.Kind) {
+	o.removeAgent(d, kind)
+	d.requeueWithin(whileWaiting)
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -78,7 +79,7 @@ func TestAnAgentIsGivenUp(t *testing.T) {
 			if failed := w.Recorded.Phase == v1alpha1.BackupPhaseFailed; failed != (c.says != "") || !strings.Contains(w.Recorded.Condition(v1alpha1.ConditionComplete).Message, c.says) {
 				t.Errorf("it says %+v", w.Recorded)
 			}
-			if c.says != "" && !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{task.Backup}}) {
+			if c.says != "" && !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.RemoveJob, task.Backup}}) {
 				t.Errorf("it does %+v", d.Actions)
 			}
 			// The same for a trial, which says nothing of the backup.
@@ -185,7 +186,7 @@ func TestAnAgentWhoseNodeIsLost(t *testing.T) {
 	w := begun(t, nil)
 	lost := reporting.Job{Exists: true, Since: w.Now, LostOn: "node-1", Terminating: true}
 	w.Agents[task.Backup] = lost
-	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AbandonAgent{task.Backup}}) {
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.AbandonJob, task.Backup}}) {
 		t.Fatalf("it does %+v", d.Actions)
 	}
 	w.settle(t)
@@ -202,25 +203,31 @@ func TestAnAgentWhoseNodeIsLost(t *testing.T) {
 	}
 }
 
-// What the API server says when it refuses an agent stays until there is one, and is told once.
-func TestAnAgentThatIsRefused(t *testing.T) {
-	w := newWorld(func(o *Observation) { o.HasFinalizer = true })
-	for n := range 3 {
-		d := Decide(w.Observation)
-		if !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) {
-			t.Fatalf("it does %+v", d.Actions)
+func TestRefusedAgent_IsReportedOnceUntilItsJobExists(t *testing.T) {
+	const refusal = "a policy denied the request"
+	for kind, w := range map[task.Kind]*world{
+		task.Backup: newWorld(func(o *Observation) { o.HasFinalizer = true }),
+		task.Verify: taken(t, nil),
+		task.Delete: taken(t, func(o *Observation) { o.Verify = false }),
+	} {
+		w.Deleting = kind == task.Delete
+		w.events = nil
+		// The operator restarts before the last attempt, and has forgotten the refusal.
+		for _, w.Refused = range []string{refusal, refusal, ""} {
+			delete(w.Agents, kind)
+			if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.StartJob, kind}}) {
+				t.Fatalf("%s: the actions are %+v", kind, d.Actions)
+			}
+			if ready := w.Recorded.Condition(v1alpha1.ConditionReady); ready.Message != refusal {
+				t.Errorf("%s: Ready is %+v", kind, ready)
+			}
 		}
-		report, events := d.Report.Refused(w.Now, task.Backup, "a policy denied the request")
-		if w.Recorded = report; len(events) > 0 != (n == 0) || n > 0 && !reflect.DeepEqual(d.Report, report) {
-			t.Errorf("round %d tells %+v, of %+v", n, events, report)
+		if !slices.Equal(w.events, []string{v1alpha1.ReasonAgentBlocked}) {
+			t.Errorf("%s: the events are %v", kind, w.events)
 		}
-		w.Now = w.Now.Add(time.Second)
-	}
-	w.settle(t)
-	w.is(t, v1alpha1.BackupPhaseRunning, reporting.False, reporting.Unknown, "Taking the backup")
-	for kind, condition := range map[task.Kind]string{task.Verify: v1alpha1.ConditionVerified, task.Delete: v1alpha1.ConditionComplete} {
-		if report, _ := w.Recorded.Refused(w.Now, kind, "no"); report.Condition(condition).Message != "no" {
-			t.Errorf("%s: %+v", kind, report)
+		w.settle(t)
+		if ready := w.Recorded.Condition(v1alpha1.ConditionReady); ready.Reason == v1alpha1.ReasonAgentBlocked {
+			t.Errorf("%s: with a Job, Ready is %+v", kind, ready)
 		}
 	}
 }

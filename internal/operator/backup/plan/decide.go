@@ -15,7 +15,6 @@ import (
 const (
 	whileRunning = 5 * time.Second
 	whileWaiting = 5 * time.Second
-	atOnce       = time.Millisecond
 	// betweenTrials is when to look whether another trial is over.
 	betweenTrials = time.Minute
 	// A removal of the data that failed is tried again after as long as it has failed already: a store may be gone for good. What the store was
@@ -32,7 +31,7 @@ func Decide(o Observation) Decision {
 		o.remove(d)
 	case !o.HasFinalizer:
 		// Nothing is written anywhere that would not be removed again.
-		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), atOnce
+		d.Actions = append(d.Actions, AddFinalizer{})
 		if o.Recorded.Phase == "" { // Else somebody has taken it away, as kubectl replace does, and the backup is what it was.
 			o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting the backup"})
 		}
@@ -59,73 +58,89 @@ func (o Observation) storeBackup(d *Decision) {
 		kind = task.Inspect
 	}
 	agent := o.Agents[kind]
+	// Without a recorded path, the Job was about to be removed. Another agent finds what this one has stored.
+	if agent.Terminating || (agent.IsOwn() && o.Recorded.Path == "") {
+		o.awaitRemoval(d, kind)
+		return
+	}
+	switch agent.State() {
+	case reporting.JobMissing:
+		o.startStoring(d, kind)
+	case reporting.JobForeign:
+		o.wait(d, nameTaken(o.Name, kind))
+	case reporting.JobBlocked, reporting.JobRunning:
+		o.followStoring(d, kind)
+	case reporting.JobOnLostNode:
+		o.removeAgent(d, kind)
+	case reporting.JobFailed:
+		if agent.Unstored {
+			d.Report.Path = "" // Its deletion has no need of a store that may never have been there.
+		}
+		o.fail(d, agent.Message)
+	case reporting.JobSucceeded:
+		// If the result is lost with the pod, another agent finds the backup in the store and reports it again.
+		o.removeAgent(d, kind)
+		if agent.Backup != nil {
+			o.recordStored(d, agent.Backup)
+		}
+	}
+}
+
+// recreated is why a backup fails that would be filed under an earlier cluster, and in time replace its last backup.
+const recreated = "the EtcdCluster was recreated after the backup started: create another EtcdBackup"
+
+// followStoring reports on an agent that has not ended, unless it has to be removed.
+func (o Observation) followStoring(d *Decision, kind task.Kind) {
+	agent := o.Agents[kind]
 	hopeless := o.hopeless(kind, agent)
 	switch {
-	case agent.Foreign:
-		o.wait(d, nameTaken(o.Name, kind))
-	case agent.IsStranded():
-		o.abandon(d, kind)
-	case agent.Terminating:
-		d.RequeueAfter = whileWaiting
-	case agent.Exists && o.Recorded.Path == "":
-		// It was to be replaced, and the operator was stopped before that. Nobody would know where it has put the backup: another one finds that.
-		o.replaceAgent(d, kind)
-	case agent.Ended:
-		o.recordResult(d, kind, agent)
 	case o.Replaced:
-		// It would be filed as a backup of the earlier one, and in time take the place of its last.
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the EtcdCluster was recreated after the backup started: create another EtcdBackup"})
-		o.endAgents(d, kind)
+		o.fail(d, recreated)
+		o.removeAgent(d, kind)
 	case hopeless != "":
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: hopeless})
-		o.endAgents(d, kind)
-	case agent.NeedsNewPod():
-		o.replaceAgent(d, kind)
-	case kind == task.Backup && agent.IsWaiting() && o.ClusterProblem.Reason == v1alpha1.ReasonClusterUnavailable:
-		// It would fail again and again, and then for good. Another one begins once the cluster can be backed up.
-		o.replaceAgent(d, kind)
+		o.fail(d, hopeless)
+		o.removeAgent(d, kind)
+	case agent.RunStep() != reporting.KeepJob:
+		d.step(agent.RunStep(), kind)
+	case kind == task.Backup && !agent.Running && o.ClusterProblem.Reason == v1alpha1.ReasonClusterUnavailable:
+		// It would use up its retries. Another agent starts when the cluster can be backed up.
+		o.removeAgent(d, kind)
 		d.Report.StartedAt = nil
 		if agent.Unstored {
 			d.Report.Path = "" // By then the cluster may have another store, and nothing has to be removed from this one.
 		}
 		o.setComplete(d, v1alpha1.BackupPhasePending, reporting.False, o.ClusterProblem)
-	case agent.Exists:
+	default:
 		o.setComplete(d, v1alpha1.BackupPhaseRunning, reporting.False, o.running(kind, storing[kind], agent))
 		d.RequeueAfter = whileRunning
-	default:
-		o.startStoring(d, kind)
 	}
 }
 
-// recordResult reports the outcome of an agent that has ended.
-func (o Observation) recordResult(d *Decision, kind task.Kind, agent reporting.Job) {
-	switch {
-	case !agent.Failed && agent.Backup != nil:
-		d.Report.setStored(agent.Backup)
-		o.setComplete(d, v1alpha1.BackupPhaseVerifying, reporting.True, reporting.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(agent.Backup)})
-		d.Actions = append(d.Actions, RemoveAgent{kind})
-		// The next agent needs the result of this one, which has to be recorded first.
-		if d.RequeueAfter = atOnce; !o.skipTrial(d) {
-			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting verification"})
-		}
-	case !agent.Failed:
-		// Its result is lost with its pod. Another agent finds the backup in the store, and reports again.
-		d.Actions = append(d.Actions, RemoveAgent{kind})
-		d.RequeueAfter = whileWaiting
-	default:
-		if agent.Unstored {
-			d.Report.Path = "" // Its deletion has no need of a store that may never have been there.
-		}
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: agent.Message})
+// recordStored reports a complete backup. The verification needs this record, so it starts in the next reconcile.
+func (o Observation) recordStored(d *Decision, stored *task.Stored) {
+	d.Report.setStored(stored)
+	done := reporting.Problem{Reason: v1alpha1.ReasonStored, Message: o.stored(stored)}
+	o.setComplete(d, v1alpha1.BackupPhaseVerifying, reporting.True, done)
+	if !o.skipTrial(d) {
+		next := reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Starting verification"}
+		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, next)
 	}
+}
+
+func (o Observation) fail(d *Decision, cause string) {
+	failure := reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: cause}
+	o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, failure)
 }
 
 // startStoring starts the agent, unless the backup has to wait or fail.
 func (o Observation) startStoring(d *Decision, kind task.Kind) {
 	switch {
+	case o.Replaced:
+		o.fail(d, recreated)
 	case !o.StoreProblem.IsZero() && o.StoreLeft:
 		// Whoever moved the cluster may have deleted the Secret of the earlier store for good. The schedule would make no backup while this one waits for it.
-		o.setComplete(d, v1alpha1.BackupPhaseFailed, reporting.False, reporting.Problem{Reason: v1alpha1.ReasonBackupFailed, Message: "the cluster's store changed after the backup started: create another EtcdBackup; " + o.StoreProblem.Message})
+		o.fail(d, "the cluster's store changed after the backup started: create another EtcdBackup; "+
+			o.StoreProblem.Message)
 	case !o.StoreProblem.IsZero():
 		o.wait(d, o.StoreProblem)
 	case kind == task.Backup && !o.ClusterProblem.IsZero():
@@ -138,8 +153,7 @@ func (o Observation) startStoring(d *Decision, kind task.Kind) {
 			d.Report.StartedAt = reporting.TimeTo(o.Now)
 		}
 		o.setComplete(d, v1alpha1.BackupPhaseRunning, reporting.False, o.starting(v1alpha1.ConditionComplete, "Starting the backup agent"))
-		d.Actions = append(d.Actions, StartAgent{kind})
-		d.RequeueAfter = whileRunning
+		d.step(reporting.StartJob, kind)
 	}
 }
 

@@ -48,13 +48,12 @@ func (w *world) step() Decision {
 			w.HasFinalizer = true
 		case RemoveFinalizer:
 			w.HasFinalizer, w.gone = false, w.Deleting
-		case StartAgent:
-			w.started[a.Kind]++
-			w.Agents[a.Kind] = reporting.Job{Exists: true}
-		case RemoveAgent:
+		case AgentStep:
 			delete(w.Agents, a.Kind)
-		case AbandonAgent:
-			delete(w.Agents, a.Kind)
+			if a.JobStep == reporting.StartJob {
+				w.started[a.Kind]++
+				w.Agents[a.Kind] = reporting.Job{Exists: true}
+			}
 		}
 	}
 	return d
@@ -116,7 +115,8 @@ func TestABackupIsMadeAndTriedOut(t *testing.T) {
 	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AddFinalizer{}}) || w.Recorded.Path != "" {
 		t.Fatalf("first of all the object is held: %+v", d)
 	}
-	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{StartAgent{task.Backup}}) || d.Report.Path != w.Path || !reporting.TimeOf(d.Report.StartedAt).Equal(reporting.TimeOf(w.Recorded.StartedAt)) {
+	if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.StartJob, task.Backup}}) ||
+		d.Report.Path != w.Path || !reporting.TimeOf(d.Report.StartedAt).Equal(reporting.TimeOf(w.Recorded.StartedAt)) {
 		t.Fatalf("where it will be is recorded before anything is there: %+v", d)
 	}
 	w.settle(t)
@@ -433,7 +433,7 @@ func TestDeletion(t *testing.T) {
 		w := newWorld(nil)
 		w.settle(t)
 		w.Deleting = true
-		if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{RemoveAgent{task.Backup}}) {
+		if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.RemoveJob, task.Backup}}) {
 			t.Fatalf("the agent is ended first: %+v", d.Actions)
 		}
 		w.Agents[task.Backup] = reporting.Job{Exists: true, Terminating: true}

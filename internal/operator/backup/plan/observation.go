@@ -68,4 +68,6 @@ type Observation struct {
 	ClusterProblem, StoreProblem reporting.Problem
 	Agents                       map[task.Kind]reporting.Job
 	Recorded                     Report
+	// Refused is the API server's error for the last attempt to start an agent.
+	Refused string
 }

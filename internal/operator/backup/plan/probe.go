@@ -28,37 +28,39 @@ func (r Report) Missing() bool {
 // probe checks that a completed backup is still in the store.
 func (o Observation) probe(d *Decision) {
 	agent := o.Agents[task.Probe]
-	switch {
-	case agent.Foreign:
-		o.startProbe(d, nameTaken(o.Name, task.Probe))
-	case agent.IsStranded():
-		o.abandon(d, task.Probe)
-	case agent.Terminating:
-		d.requeueWithin(whileWaiting)
-	case !agent.Exists:
-		o.startProbe(d, o.StoreProblem)
-	case agent.Ended || o.Now.Sub(agent.Since).Abs() >= probeTimeout:
-		o.concludeProbe(d, agent)
-		d.Actions = append(d.Actions, RemoveAgent{task.Probe})
-		d.requeueWithin(whileWaiting)
-	default:
+	if agent.Terminating {
+		o.awaitRemoval(d, task.Probe)
+		return
+	}
+	switch agent.State() {
+	case reporting.JobMissing:
+		o.startProbe(d, cmp.Or(o.StoreProblem.Message, o.Refused))
+	case reporting.JobForeign:
+		o.startProbe(d, nameTaken(o.Name, task.Probe).Message)
+	case reporting.JobBlocked, reporting.JobRunning:
 		d.requeueWithin(whileRunning)
+		if o.Now.Sub(agent.Since).Abs() >= probeTimeout {
+			o.concludeProbe(d, agent)
+		}
+	case reporting.JobOnLostNode:
+		o.removeAgent(d, task.Probe)
+	case reporting.JobFailed, reporting.JobSucceeded:
+		o.concludeProbe(d, agent)
 	}
 }
 
 // startProbe starts a probe if one is due and no problem prevents it.
-func (o Observation) startProbe(d *Decision, problem reporting.Problem) {
+func (o Observation) startProbe(d *Decision, problem string) {
 	wait, wanted := o.nextProbe(d.Report)
 	switch {
 	case !wanted:
 	case wait > 0:
 		d.requeueWithin(wait)
-	case !problem.IsZero():
-		d.Report, d.Events = d.Report.probeFailed(o.Now, problem.Message)
+	case problem != "":
+		d.Report, d.Events = d.Report.probeFailed(o.Now, problem)
 		d.requeueWithin(probeTimeout)
 	default:
-		d.Actions = append(d.Actions, StartAgent{task.Probe})
-		d.requeueWithin(whileRunning)
+		d.step(reporting.StartJob, task.Probe)
 	}
 }
 
@@ -87,6 +89,7 @@ func (o Observation) nextProbe(r Report) (wait time.Duration, wanted bool) {
 
 // concludeProbe records the result of a probe that has ended or timed out.
 func (o Observation) concludeProbe(d *Decision, agent reporting.Job) {
+	o.removeAgent(d, task.Probe)
 	d.Report.CheckedAt = reporting.TimeTo(o.Now)
 	switch {
 	case agent.Missing != "":

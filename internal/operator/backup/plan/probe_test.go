@@ -69,7 +69,9 @@ func TestBackupSlot(t *testing.T) {
 	if !w.Recorded.HoldsSlot(w.Now.Add(time.Hour)) {
 		t.Error("a backup that is being verified has no slot")
 	}
-	blocked, _ := w.Recorded.Refused(w.Now, task.Verify, "quota exceeded")
+	delete(w.Agents, task.Verify)
+	w.Refused = "quota exceeded"
+	blocked := w.step().Report
 	if start := reporting.TimeOf(blocked.StartedAt); !blocked.HoldsSlot(start.Add(4*time.Minute)) || blocked.HoldsSlot(start.Add(5*time.Minute)) {
 		t.Error("a blocked backup must keep its slot for five minutes")
 	}

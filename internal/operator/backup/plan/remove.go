@@ -14,7 +14,7 @@ func (o Observation) remove(d *Decision) {
 		return
 	}
 	d.RequeueAfter = whileWaiting
-	done := o.Agents[task.Delete].Ended && !o.Agents[task.Delete].Failed
+	done := o.Agents[task.Delete].State() == reporting.JobSucceeded
 	switch {
 	case o.endWork(d):
 		o.sayDeleting(d, v1alpha1.ReasonDeleting, "Waiting for the backup's agents to exit")
@@ -43,15 +43,8 @@ func (o Observation) sayDeleting(d *Decision, reason reporting.Reason, message s
 // endWork ends the agents that work with the backup. It is whether there are any.
 func (o Observation) endWork(d *Decision) (working bool) {
 	for _, kind := range []task.Kind{task.Backup, task.Inspect, task.Verify, task.Probe} {
-		if agent := o.Agents[kind]; agent.Exists && !agent.Foreign {
-			working = true
-			switch {
-			case agent.IsStranded():
-				d.Actions = append(d.Actions, AbandonAgent{kind})
-			case !agent.Terminating:
-				d.Actions = append(d.Actions, RemoveAgent{kind})
-			}
-		}
+		working = working || o.Agents[kind].IsOwn()
+		o.removeAgent(d, kind)
 	}
 	return working
 }
@@ -65,31 +58,35 @@ func (o Observation) removeData(d *Decision) {
 		}
 		o.sayDeleting(d, p.Reason, p.Message)
 	}
-	switch {
-	case agent.Foreign:
-		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: nameTaken(o.Name, task.Delete).Message + advice})
-	case agent.Ended:
+	switch agent.State() {
+	case reporting.JobMissing:
+		if !o.StoreProblem.IsZero() {
+			o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, o.StoreProblem.Message+advice)
+			return
+		}
+		say(o.starting(v1alpha1.ConditionComplete, "Starting an agent to delete the data from the store"))
+	case reporting.JobForeign:
+		o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, nameTaken(o.Name, task.Delete).Message+advice)
+	case reporting.JobBlocked, reporting.JobRunning:
+		doing := o.running(task.Delete, "Deleting the data from the store", agent)
+		doing.Message += advice
+		if agent.RunStep() != reporting.KeepJob {
+			doing.Reason, doing.Message = v1alpha1.ReasonDeleting, "Retrying the deletion of the data from the store"
+		}
+		say(doing)
+	case reporting.JobOnLostNode:
+		const message = "The agent's node is unreachable: starting another agent to delete the data"
+		o.sayDeleting(d, v1alpha1.ReasonDeleting, message)
+	case reporting.JobFailed:
 		rest := min(max(agent.EndedAt.Sub(o.DeletingSince), firstRest), longestRest)
 		if agent.Retained {
 			rest, advice = retainedRest, "; the operator retries daily"+advice
 		}
-		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: agent.Message + advice})
-		if o.Now.Sub(agent.EndedAt) >= rest && !agent.Terminating || agent.Outdated {
-			d.Actions = append(d.Actions, RemoveAgent{task.Delete})
+		o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, agent.Message+advice)
+		if o.Now.Sub(agent.EndedAt) >= rest || agent.Outdated {
+			o.removeAgent(d, task.Delete)
 		}
-	case agent.IsStranded():
-		say(reporting.Problem{Reason: v1alpha1.ReasonDeleting, Message: "The agent's node is unreachable: starting another agent to delete the data"})
-		d.Actions = append(d.Actions, AbandonAgent{task.Delete})
-	case agent.NeedsNewPod():
-		say(reporting.Problem{Reason: v1alpha1.ReasonDeleting, Message: "Retrying the deletion of the data from the store"})
-		d.Actions = append(d.Actions, RemoveAgent{task.Delete})
-	case agent.Exists:
-		doing := o.running(task.Delete, "Deleting the data from the store", agent)
-		say(reporting.Problem{Reason: doing.Reason, Message: doing.Message + advice})
-	case !o.StoreProblem.IsZero():
-		say(reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: o.StoreProblem.Message + advice})
-	default:
-		say(o.starting(v1alpha1.ConditionComplete, "Starting an agent to delete the data from the store"))
-		d.Actions = append(d.Actions, StartAgent{task.Delete})
+	case reporting.JobSucceeded: // The caller removes the finalizer.
 	}
+	d.step(agent.RunStep(), task.Delete)
 }

@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -52,23 +51,6 @@ func (r *Report) setReadiness(now time.Time) {
 		ready.Status = reporting.False
 	}
 	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, reporting.WithoutReadiness(r.Conditions), reporting.Readiness(r.Conditions, now, ready, stalled))
-}
-
-// Refused is the report once the API server has refused to make an agent, and what people are told. It stays so until there is one.
-func (r Report) Refused(now time.Time, kind task.Kind, message string) (Report, []reporting.Event) {
-	before, condition, status := r, v1alpha1.ConditionComplete, reporting.False
-	switch kind {
-	case task.Verify:
-		condition, status = v1alpha1.ConditionVerified, reporting.Unknown
-	case task.Delete:
-		status = cmp.Or(r.Condition(v1alpha1.ConditionComplete).Status, reporting.False)
-	case task.Probe:
-		return r.probeFailed(now, message)
-	default:
-	}
-	r.setCondition(now, condition, status, reporting.Problem{Reason: v1alpha1.ReasonAgentBlocked, Message: message})
-	r.setReadiness(now)
-	return r, changeEvents(before, r)
 }
 
 // setCondition sets a condition.

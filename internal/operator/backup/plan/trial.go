@@ -14,41 +14,39 @@ import (
 // verify tries the backup out, once.
 func (o Observation) verify(d *Decision) {
 	// The result of the first agent is recorded by now.
-	for _, kind := range []task.Kind{task.Backup, task.Inspect} {
-		if o.Agents[kind].IsRemovable() {
-			d.Actions = append(d.Actions, RemoveAgent{kind})
-		}
-	}
-	agent := o.Agents[task.Verify]
+	o.removeAgent(d, task.Backup)
+	o.removeAgent(d, task.Inspect)
 	switch {
 	case o.Doubt != "" && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != reporting.False:
 		o.endAgents(d, task.Verify) // It would only compare the backup with what that member had.
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonMemberWasWrong, o.Doubt)
 	case o.isConcluded():
 		o.endAgents(d, task.Verify)
-		if agent.Ended && !agent.Failed && !agent.Terminating {
-			d.Actions = append(d.Actions, RemoveAgent{task.Verify})
-		}
 		if o.awaitsTurn() {
-			d.RequeueAfter = betweenTrials
+			d.requeueWithin(betweenTrials)
 		}
 	case o.skipTrial(d):
-	case agent.Foreign:
+	case o.Agents[task.Verify].Terminating:
+		o.awaitRemoval(d, task.Verify)
+	default:
+		o.runVerification(d)
+	}
+}
+
+// runVerification takes the next step for the verification's Job.
+func (o Observation) runVerification(d *Decision) {
+	switch agent := o.Agents[task.Verify]; agent.State() {
+	case reporting.JobMissing:
+		o.startVerification(d)
+	case reporting.JobForeign:
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonNameTaken, nameTaken(o.Name, task.Verify).Message)
 		d.RequeueAfter = whileWaiting
-	case agent.IsStranded():
-		o.abandon(d, task.Verify)
-	case agent.Terminating:
-		d.RequeueAfter = whileWaiting
-	case agent.Ended:
+	case reporting.JobBlocked, reporting.JobRunning:
+		o.followVerification(d, agent)
+	case reporting.JobOnLostNode:
+		o.removeAgent(d, task.Verify)
+	case reporting.JobFailed, reporting.JobSucceeded:
 		o.concludeTrial(d, agent)
-	case o.hopeless(task.Verify, agent) != "":
-		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, o.hopeless(task.Verify, agent))
-		o.endAgents(d, task.Verify)
-	case agent.NeedsNewPod():
-		o.replaceAgent(d, task.Verify)
-	default:
-		o.runTrial(d, agent)
 	}
 }
 
@@ -96,7 +94,7 @@ func (o Observation) concludeTrial(d *Decision, agent reporting.Job) {
 			compared = "revision and key count"
 		}
 		o.conclude(d, reporting.True, v1alpha1.ReasonRestored, fmt.Sprintf("Verified by a test restore in %s: %s match the cluster", took, compared))
-		d.Actions = append(d.Actions, RemoveAgent{task.Verify})
+		o.removeAgent(d, task.Verify)
 	case agent.Failed && agent.Differs:
 		o.conclude(d, reporting.False, v1alpha1.ReasonContentDiffers, agent.Message)
 	case agent.Failed && o.Recorded.Condition(v1alpha1.ConditionVerified).Reason != v1alpha1.ReasonTrialFailed:
@@ -105,28 +103,41 @@ func (o Observation) concludeTrial(d *Decision, agent reporting.Job) {
 		// The spec has changed since, or what the agent found out is lost with its pod.
 		d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileWaiting
 		d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "Retrying verification"})
-		d.Actions = append(d.Actions, RemoveAgent{task.Verify})
+		o.removeAgent(d, task.Verify)
 	}
 }
 
-// runTrial waits for the trial, or begins it.
-func (o Observation) runTrial(d *Decision, agent reporting.Job) {
-	d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileRunning
-	doing := o.running(task.Verify, "Verifying the backup with a test restore", agent)
-	if !agent.Exists {
-		if !o.StoreProblem.IsZero() {
-			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, o.StoreProblem)
-			return
-		}
-		// If the restore has failed, the verification shows whether the backup is damaged.
-		if o.Recovering && o.SuspectSince.IsZero() {
-			d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown,
-				reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: "The verification will start when the recovered cluster is available"})
-			d.RequeueAfter = 2 * time.Second
-			return
-		}
-		doing = o.starting(v1alpha1.ConditionVerified, "Starting the verification agent")
-		d.Actions = append(d.Actions, StartAgent{task.Verify})
+// followVerification reports on an agent that has not ended, unless it has to be removed.
+func (o Observation) followVerification(d *Decision, agent reporting.Job) {
+	switch hopeless := o.hopeless(task.Verify, agent); {
+	case hopeless != "":
+		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, hopeless)
+		o.removeAgent(d, task.Verify)
+	case agent.RunStep() != reporting.KeepJob:
+		d.step(agent.RunStep(), task.Verify)
+	default:
+		o.reportVerifying(d, o.running(task.Verify, "Verifying the backup with a test restore", agent))
 	}
-	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, doing)
+}
+
+// startVerification starts the agent, unless the verification has to wait.
+func (o Observation) startVerification(d *Decision) {
+	switch {
+	case !o.StoreProblem.IsZero():
+		o.reportVerifying(d, o.StoreProblem)
+	case o.Recovering && o.SuspectSince.IsZero():
+		// If the restore has failed, the verification shows whether the backup is damaged.
+		const message = "The verification will start when the recovered cluster is available"
+		o.reportVerifying(d, reporting.Problem{Reason: v1alpha1.ReasonAgentRuns, Message: message})
+		d.RequeueAfter = 2 * time.Second
+	default:
+		o.reportVerifying(d, o.starting(v1alpha1.ConditionVerified, "Starting the verification agent"))
+		d.step(reporting.StartJob, task.Verify)
+	}
+}
+
+func (o Observation) reportVerifying(d *Decision, state reporting.Problem) {
+	d.Report.Phase = v1alpha1.BackupPhaseVerifying
+	d.Report.setCondition(o.Now, v1alpha1.ConditionVerified, reporting.Unknown, state)
+	d.RequeueAfter = whileRunning
 }

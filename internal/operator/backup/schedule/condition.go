@@ -81,13 +81,14 @@ func (o Observation) withOverdue(d Decision) Decision {
 	return d
 }
 
-// Refused returns the condition after the API server has refused the EtcdBackup of a decision.
-func (o Observation) Refused(d Decision, cause string) reporting.Condition {
-	if d.Condition.Type == "" || o.condition().Status == reporting.False {
-		return d.Condition // The first backup is still requested by its absence, or an earlier failure says more.
+// withRefusal reports that the API server refuses the due backup. An earlier failure says more, and the first backup
+// is still requested by the absence of the condition.
+func (o Observation) withRefusal(d Decision) Decision {
+	if o.Refused != "" && d.Create != nil && d.Condition.Type != "" && d.Condition.Status != reporting.False {
+		message := "Cannot create the EtcdBackup that is due: " + o.Refused
+		d.Condition = say(reporting.False, v1alpha1.ReasonBackupBlocked, message)
 	}
-	d.Condition = say(reporting.False, v1alpha1.ReasonBackupBlocked, "Cannot create the EtcdBackup that is due: "+cause)
-	return o.withOverdue(d).Condition
+	return d
 }
 
 func say(status reporting.ConditionStatus, reason reporting.Reason, message string) reporting.Condition {

@@ -74,6 +74,8 @@ type Observation struct {
 	Downtime       Downtime
 	// Recorded is the condition that was last written.
 	Recorded reporting.Condition
+	// Refused is the API server's error for the last attempt to create a backup.
+	Refused string
 }
 
 // Decision is what to do.
@@ -150,7 +152,7 @@ func Decide(o Observation) (Decision, error) {
 			d.Create, d.RequeueAfter = &NewBackup{Name: Name(o.Cluster, o.Now), Scheduled: o.Now, Verify: o.Spec.VerifyEvery > 0}, whileRunning
 		}
 	}
-	return o.withOverdue(o.adjustForDowntime(d)), nil
+	return o.withOverdue(o.withRefusal(o.adjustForDowntime(d))), nil
 }
 
 // needsFirst reports whether a new schedule takes a backup at once, instead of waiting for its first run.

@@ -66,9 +66,9 @@ type Observation struct {
 
 // Decision is the new status, and what to do with the Job.
 type Decision struct {
-	Status              v1alpha1.RecoveryStatus
-	Condition           reporting.Condition
-	StartJob, DeleteJob bool
+	Status    v1alpha1.RecoveryStatus
+	Condition reporting.Condition
+	Job       reporting.JobStep
 	// RemoveChoice deletes the annotation with the user's choice.
 	RemoveChoice bool
 	RequeueAfter time.Duration
@@ -112,7 +112,11 @@ func (o Observation) KnownDigest() string {
 
 // Decide plans the next step.
 func Decide(o Observation) Decision {
-	d := Decision{Status: o.Recorded, Condition: o.Condition, DeleteJob: o.Job.IsRemovable() || o.Job.IsStranded(), RequeueAfter: waitingInterval}
+	d := Decision{Status: o.Recorded, Condition: o.Condition, RequeueAfter: waitingInterval}
+	if o.Job.RemoveStep() != reporting.KeepJob {
+		// The agent only reads and adds objects, so the next Job need not wait for its pod.
+		d.Job = reporting.AbandonJob
+	}
 	wait, needed := o.NextCheck()
 	switch {
 	case o.Failure != "" && o.Recorded.Source != nil && o.Choice != "":
@@ -129,36 +133,50 @@ func Decide(o Observation) Decision {
 		d.Condition = condition(reporting.Unknown, v1alpha1.ReasonCheckingStore, "Starting without data from the store, as requested")
 	case !needed || wait > 0:
 		d.RequeueAfter = wait
-	case o.Job.Foreign:
-		o.fail(&d, "Job "+o.Job.Name+" belongs to something else")
-	case o.Job.Terminating, o.Job.Outdated:
+	case o.Job.Terminating, o.Job.IsOwn() && o.Job.Outdated:
 	case o.Problem != "":
 		o.fail(&d, o.Problem)
-	case !o.Job.Exists:
-		d.StartJob = true
+	case o.Job.Survey != nil:
+		o.recordResult(&d, o.Job.Survey)
 	default:
-		o.readJob(&d)
+		o.runCheck(&d)
 	}
 	o.keepSecondaryWarning(&d)
 	return d
 }
 
-func (o Observation) readJob(d *Decision) {
-	switch age := o.Now.Sub(o.Job.Since); {
-	case o.Job.Survey != nil && o.Job.Survey.Unchanged:
-		d.Status.CheckedAt = reporting.TimeTo(o.Now)
-	case o.Job.Survey != nil:
-		d.Status.Timeline, d.Status.Digest = o.Timeline, o.Job.Survey.Digest
-		o.conclude(d, o.Job.Survey.Earlier)
-		if cause := o.Job.Survey.SecondaryError; cause != "" && o.Waiting {
-			d.Condition.Message = withFirstLine(d.Condition.Message, secondaryNotRead+cause)
+// runCheck takes the next step for a Job that has no result.
+func (o Observation) runCheck(d *Decision) {
+	const noResult = "the agent returned no result"
+	age := o.Now.Sub(o.Job.Since)
+	switch o.Job.State() {
+	case reporting.JobMissing:
+		d.Job = reporting.StartJob
+	case reporting.JobForeign:
+		o.fail(d, "Job "+o.Job.Name+" belongs to something else")
+	case reporting.JobBlocked, reporting.JobRunning, reporting.JobOnLostNode:
+		if !o.Job.Running && age > jobTimeout {
+			o.fail(d, cmp.Or(o.Job.Message, noResult))
+			return
 		}
-	case o.Job.Ended, !o.Job.Running && age > jobTimeout:
-		o.fail(d, cmp.Or(o.Job.Message, "the agent returned no result"))
-	default:
-		if d.DeleteJob = o.Job.IsStranded(); (o.Waiting || o.Unrecorded) && o.Job.Message != "" && age > waitingInterval {
+		d.Job = o.Job.RunStep()
+		if (o.Waiting || o.Unrecorded) && o.Job.Message != "" && age > waitingInterval {
 			d.Condition = o.describeFailure(o.Job.Message)
 		}
+	case reporting.JobFailed, reporting.JobSucceeded:
+		o.fail(d, cmp.Or(o.Job.Message, noResult))
+	}
+}
+
+func (o Observation) recordResult(d *Decision, result *task.SurveyResult) {
+	if result.Unchanged {
+		d.Status.CheckedAt = reporting.TimeTo(o.Now)
+		return
+	}
+	d.Status.Timeline, d.Status.Digest = o.Timeline, result.Digest
+	o.conclude(d, result.Earlier)
+	if result.SecondaryError != "" && o.Waiting {
+		d.Condition.Message = withFirstLine(d.Condition.Message, secondaryNotRead+result.SecondaryError)
 	}
 }
 

@@ -28,9 +28,9 @@ func TestDecide_JobsOfADay(t *testing.T) {
 		for end := o.Now.Add(24 * time.Hour); o.Now.Before(end); {
 			d := Decide(o)
 			switch o.Recorded, o.Condition = d.Status, d.Condition; {
-			case d.StartJob:
+			case d.Job == reporting.StartJob:
 				o.Job, jobs = reporting.Job{Exists: true, Ended: true, Result: test.result}, jobs+1
-			case d.DeleteJob:
+			case d.Job == reporting.AbandonJob:
 				o.Job = reporting.Job{}
 			default:
 				o.Now = o.Now.Add(d.RequeueAfter)

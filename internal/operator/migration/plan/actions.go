@@ -12,10 +12,4 @@ const (
 	// StopMirror deletes the Deployment after its pods, because a late write could overwrite a client's. AbandonMirror does not wait for them.
 	StopMirror    Action = "StopMirror"
 	AbandonMirror Action = "AbandonMirror"
-
-	// StartCutOver creates the Job that compares the cluster with its source. RemoveCutOver deletes it, and AbandonCutOver does so without
-	// waiting for its pod, which only reads.
-	StartCutOver   Action = "StartCutOver"
-	RemoveCutOver  Action = "RemoveCutOver"
-	AbandonCutOver Action = "AbandonCutOver"
 )

@@ -63,9 +63,10 @@ type Service struct {
 
 // MirrorDecision is the next step for a mirror.
 type MirrorDecision struct {
-	// ApplyDeployment comes before the status is written, and the actions after it.
+	// ApplyDeployment comes before the actions, and the step for the cut-over's Job after them.
 	ApplyDeployment bool
 	Actions         []Action
+	CutOver         reporting.JobStep
 	// Condition is the new condition. If it is zero, the recorded condition stays unless RemoveCondition is set.
 	Condition       reporting.Condition
 	RemoveCondition bool
@@ -92,7 +93,7 @@ func DecideMirror(o Mirror) MirrorDecision {
 		d = o.cutOver()
 	}
 	if o.CutOverRequested && !cutsOver {
-		d.Actions = o.removeCutOver() // It may have compared the data from before the restore.
+		d.CutOver = o.CutOver.RemoveStep() // It may have compared the data from before the restore.
 	}
 	d.ApplyDeployment = true
 	return d
@@ -117,7 +118,7 @@ func (o Mirror) withoutMirror() (d MirrorDecision) {
 		d.Actions = append(d.Actions, StopMirror)
 	}
 	if d.Condition.Reason != v1alpha1.ReasonOpeningService { // Until then, the condition reports the result of the Job.
-		d.Actions = append(d.Actions, o.removeCutOver()...)
+		d.CutOver = o.CutOver.RemoveStep()
 	}
 	if o.Annotated && o.CutOverDone {
 		d.Actions = append(d.Actions, AdmitClients)
@@ -200,38 +201,35 @@ func (d Deployment) progress() string {
 
 // cutOver runs the Job that waits until the cluster has all data of the source.
 func (o Mirror) cutOver() (d MirrorDecision) {
-	switch job := o.CutOver; {
-	case job.Foreign:
-		return o.report(v1alpha1.ReasonNameTaken, fmt.Sprintf("Job %s exists and does not belong to this cluster: delete it", job.Name), mirrorRetry)
-	case job.IsStranded():
-		d = o.report(v1alpha1.ReasonCuttingOver, "restarting the cut-over agent because its node is unreachable", mirrorRetry)
-		d.Actions = []Action{AbandonCutOver}
-	case job.Terminating:
-		d.RequeueAfter = mirrorRetry
-	case job.Ended && !o.Verified():
-		d = o.report(v1alpha1.ReasonCutOverFailed, cmp.Or(job.Message, "the agent's result was lost with its pod")+"; retrying", mirrorRetry)
-		if o.Now.Sub(job.EndedAt).Abs() >= cutOverBackoff { // The time is from its node, whose clock may be hours ahead.
-			d.Actions = o.removeCutOver()
-		}
-	case job.Exists && job.Message != "":
-		return o.report(v1alpha1.ReasonCuttingOver, "waiting for the mirror to catch up with spec.bootstrap.source; "+job.Message, mirrorRetry)
-	case job.Exists:
-		return o.report(v1alpha1.ReasonCuttingOver, "waiting for the mirror to catch up with spec.bootstrap.source", mirrorRetry)
-	default:
+	job := o.CutOver
+	if job.Terminating {
+		return MirrorDecision{CutOver: job.RemoveStep(), RequeueAfter: mirrorRetry}
+	}
+	step := job.RunStep()
+	switch job.State() {
+	case reporting.JobMissing:
 		d = o.report(v1alpha1.ReasonCuttingOver, "starting the cut-over agent", mirrorRetry)
-		d.Actions = []Action{StartCutOver}
+	case reporting.JobForeign:
+		message := fmt.Sprintf("Job %s exists and does not belong to this cluster: delete it", job.Name)
+		d = o.report(v1alpha1.ReasonNameTaken, message, mirrorRetry)
+	case reporting.JobBlocked, reporting.JobRunning:
+		message := "waiting for the mirror to catch up with spec.bootstrap.source"
+		if job.Message != "" {
+			message += "; " + job.Message
+		}
+		d = o.report(v1alpha1.ReasonCuttingOver, message, mirrorRetry)
+	case reporting.JobOnLostNode:
+		const message = "restarting the cut-over agent because its node is unreachable"
+		d = o.report(v1alpha1.ReasonCuttingOver, message, mirrorRetry)
+	case reporting.JobFailed, reporting.JobSucceeded: // A Job that has verified the data does not get here.
+		cause := cmp.Or(job.Message, "the agent's result was lost with its pod")
+		d = o.report(v1alpha1.ReasonCutOverFailed, cause+"; retrying", mirrorRetry)
+		if o.Now.Sub(job.EndedAt).Abs() >= cutOverBackoff { // The time is from its node, whose clock may be hours ahead.
+			step = job.RemoveStep()
+		}
 	}
+	d.CutOver = step
 	return d
-}
-
-func (o Mirror) removeCutOver() []Action {
-	switch job := o.CutOver; {
-	case !job.IsRemovable():
-		return nil
-	case job.LostOn != "":
-		return []Action{AbandonCutOver}
-	}
-	return []Action{RemoveCutOver}
 }
 
 // admitClients lets clients in once no mirror can write any more.

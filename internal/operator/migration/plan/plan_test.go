@@ -23,27 +23,34 @@ func TestDecideMirror_CutOver(t *testing.T) {
 		job     reporting.Job
 		restore string
 		actions []plan.Action
+		step    reporting.JobStep
 		reason  reporting.Reason
 	}{
-		"starts the comparison":              {mirror: running, actions: []plan.Action{plan.StartCutOver}, reason: v1alpha1.ReasonCuttingOver},
+		"starts the comparison": {
+			mirror: running, step: reporting.StartJob, reason: v1alpha1.ReasonCuttingOver,
+		},
 		"waits for a lagging mirror":         {mirror: plan.Deployment{Exists: true}, reason: v1alpha1.ReasonNotFollowing},
 		"stops the mirror when verified":     {mirror: running, job: verified, actions: []plan.Action{plan.StopMirror}},
 		"waits while the mirror may write":   {mirror: stopping, job: verified},
 		"reports a mirror on a lost node":    {mirror: lost, job: verified, reason: v1alpha1.ReasonCutOverFailed},
 		"admits clients when it has stopped": {job: verified, actions: []plan.Action{plan.AdmitClients}, reason: v1alpha1.ReasonOpeningService},
 		"discards the comparison while a restore can be rolled back": {
-			mirror: running, job: verified, restore: "undo", actions: []plan.Action{plan.RemoveCutOver}, reason: v1alpha1.ReasonCuttingOver,
+			mirror: running, job: verified, restore: "undo",
+			step: reporting.RemoveJob, reason: v1alpha1.ReasonCuttingOver,
 		},
 		"backs off after a failure": {mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now}, reason: v1alpha1.ReasonCutOverFailed},
 		"retries after the backoff": {
 			mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now.Add(-time.Minute)},
-			actions: []plan.Action{plan.RemoveCutOver}, reason: v1alpha1.ReasonCutOverFailed,
+			step: reporting.RemoveJob, reason: v1alpha1.ReasonCutOverFailed,
 		},
 	} {
 		got := plan.DecideMirror(plan.Mirror{
 			Now: now, Mirrors: true, Wanted: true, Annotated: true, HasAgentImage: true, CutOverRequested: true,
 			Deployment: test.mirror, CutOver: test.job, PendingRestore: test.restore,
 		})
+		if got.CutOver != test.step {
+			t.Errorf("%s: the step for the Job is %q, want %q", name, got.CutOver, test.step)
+		}
 		if !slices.Equal(got.Actions, test.actions) || got.Condition.Reason != test.reason {
 			t.Errorf("%s: got %v with reason %q, want %v with reason %q", name, got.Actions, got.Condition.Reason, test.actions, test.reason)
 		}

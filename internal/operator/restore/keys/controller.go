@@ -4,6 +4,7 @@ package keys
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -47,40 +48,25 @@ type observedKeys struct {
 }
 
 // Plan reconciles an EtcdRestore with spec.keys. It stops no member, so it needs no finalizer and never blocks another restore.
-// rejected keeps the API server's last error between reconciles.
-func (r Reconciler) Plan(ctx context.Context, restore *v1alpha1.EtcdRestore, recorded restoreplan.Report, rejected *string) (*reconcile.Result, error) {
-	o, err := r.observeKeys(ctx, restore, recorded)
+func (r Reconciler) Plan(ctx context.Context, restore *v1alpha1.EtcdRestore) (*reconcile.Result, error) {
+	o, err := r.observeKeys(ctx, restore, restoreplan.Report(restore.Status))
 	if err != nil {
 		return nil, err
 	}
-	o.Rejected = *rejected
+	o.Rejected = r.Refused(restore).Cause
 	d := plan.Decide(o.Observation)
 	metrics.Restore(restore, d.Report.Phase, d.Report.Condition().Reason)
 	written := v1alpha1.EtcdRestoreStatus(d.Report)
-	execute := func(ctx context.Context) error {
-		err := r.stepKeysJob(ctx, o, written, d.Restore, false, o.Restore)
-		if err == nil {
-			err = r.stepKeysJob(ctx, o, written, d.Undo, true, o.Undo)
-		}
-		*rejected = reconcile.Refusal(err)
-		return err
-	}
+	updated := restore.DeepCopy()
+	updated.Status = written
+	steps := slices.Concat(
+		jobs.Steps(r.Writer, d.Restore, o.Restore, func() jobs.Agent { return o.agent(updated, false) }),
+		jobs.Steps(r.Writer, d.Undo, o.Undo, func() jobs.Agent { return o.agent(updated, true) }),
+	)
 	return &reconcile.Result{
-		Object: restore, Status: &written, Recorded: &restore.Status, Events: d.Events, RequeueAfter: d.RequeueAfter, Steps: []reconcile.Step{execute},
+		Object: restore, Status: &written, Recorded: &restore.Status,
+		Events: d.Events, RequeueAfter: d.RequeueAfter, Steps: steps,
 	}, nil
-}
-
-func (r Reconciler) stepKeysJob(ctx context.Context, o observedKeys, status v1alpha1.EtcdRestoreStatus, step plan.JobStep, undo bool, job reporting.Job) error {
-	restore := o.restore.DeepCopy()
-	switch step {
-	case plan.DeleteJob:
-		return jobs.Remove(ctx, r.Writer, job)
-	case plan.StartJob:
-		restore.Status = status
-		return jobs.Start(ctx, r.Writer, o.agent(restore, undo))
-	default:
-		return nil
-	}
 }
 
 func (o observedKeys) agent(restore *v1alpha1.EtcdRestore, undo bool) jobs.Agent {

@@ -12,6 +12,8 @@ type Decision struct {
 	Report       Report
 	Events       []reporting.Event
 	RequeueAfter time.Duration
+	// Continue requests the next reconcile immediately, within the same phase. A change of phase needs no request.
+	Continue bool
 
 	// worded reports that this decision has set the message. Otherwise the recorded one stays.
 	worded bool
@@ -20,6 +22,12 @@ type Decision struct {
 }
 
 func (d *Decision) add(actions ...Action) { d.Actions = append(d.Actions, actions...) }
+
+// proceed requests the next reconcile immediately, after a change that no watch reports.
+func (d *Decision) proceed() {
+	d.Continue = true
+	d.RequeueAfter = 0
+}
 
 // Action is something to do. Actions are carried out in their order, until one fails.
 type Action interface{ action() }
@@ -71,17 +79,12 @@ type LeaveClaims struct{ Member string }
 // TakeBackClaims lets a member run again that was left behind.
 type TakeBackClaims struct{ Member string }
 
-// StartAgent creates a Job, for the whole cluster or for one member. The Confirm agent of a running member is an ephemeral container instead.
-type StartAgent struct {
+// AgentStep starts or removes an agent, for the whole cluster or for one member. Only a start has the Member.
+type AgentStep struct {
+	reporting.JobStep
 	AgentKey
 	Member string
 }
-
-// RemoveAgent deletes a Job and its pods.
-type RemoveAgent struct{ AgentKey }
-
-// AbandonAgent deletes a Job, and does not wait for its pod: nobody knows whether that runs. It is for agents that change nothing.
-type AbandonAgent struct{ AgentKey }
 
 func (AddFinalizer) action()       {}
 func (RemoveFinalizer) action()    {}
@@ -96,6 +99,4 @@ func (MarkClaims) action()         {}
 func (AbandonPod) action()         {}
 func (LeaveClaims) action()        {}
 func (TakeBackClaims) action()     {}
-func (StartAgent) action()         {}
-func (RemoveAgent) action()        {}
-func (AbandonAgent) action()       {}
+func (AgentStep) action()          {}

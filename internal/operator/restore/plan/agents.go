@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // JobName is the name of the Job of an agent.
@@ -18,6 +19,24 @@ func JobName(restore string, key AgentKey) string {
 // nameTaken says that a Job of somebody else has the name of an agent's.
 func nameTaken(restore string, key AgentKey) string {
 	return fmt.Sprintf("Job %s exists and does not belong to this restore: delete it, or rename the restore", JobName(restore, key))
+}
+
+// startAgent returns the action that starts an agent. member is empty for an agent of the whole cluster.
+func startAgent(key AgentKey, member string) Action {
+	return AgentStep{reporting.StartJob, key, member}
+}
+
+// removeAgent returns the action that removes the Job of an agent, unless there is nothing to do. On a lost node, only
+// an agent that changes no volume is abandoned.
+func (o Observation) removeAgent(key AgentKey) []Action {
+	step := o.Agents[key].RemoveStep()
+	if key.Kind == Fill || key.Kind == RollBack || key.Kind == Confirm {
+		step = o.Agents[key].StopStep()
+	}
+	if step == reporting.KeepJob {
+		return nil
+	}
+	return []Action{AgentStep{JobStep: step, AgentKey: key}}
 }
 
 // volumeWork is the state of the agents of one kind.
@@ -34,27 +53,27 @@ func (o Observation) onEachVolume(kind Kind) volumeWork {
 	for i, member := range o.Recorded.Members {
 		key := AgentKey{kind, i}
 		agent := o.Agents[key]
-		problem := cmp.Or(o.outOfReach(kind, member), agent.Message)
-		switch {
-		case agent.Ended && !agent.Failed && !o.Claims[member].Terminating, o.doesWithout(kind, member):
+		state := agent.State()
+		switch pvc := o.Claims[member]; {
+		case state == reporting.JobSucceeded && !pvc.Terminating, o.doesWithout(kind, member):
 			continue
-		case agent.Foreign:
+		case state == reporting.JobForeign:
 			work.trouble = nameTaken(o.Name, key)
-		case o.Claims[member].Missing, o.Claims[member].Terminating && kind == Confirm:
+		case pvc.Missing, pvc.Terminating && kind == Confirm:
 			continue // There is no data to roll back or to delete.
-		case o.Claims[member].Terminating:
+		case pvc.Terminating:
 			// No pod can start with such a PVC, and even one that has finished keeps it from being deleted.
-			if agent.IsRemovable() {
-				work.actions = append(work.actions, RemoveAgent{key})
-			}
+			work.actions = append(work.actions, o.removeAgent(key)...)
 			work.trouble = fmt.Sprintf("the PVCs of %s are terminating", member)
-		case !agent.Exists:
-			work.actions = append(work.actions, StartAgent{key, member})
-		case agent.Ended && !agent.Terminating:
-			work.actions = append(work.actions, RemoveAgent{key})
+		case state == reporting.JobMissing:
+			work.actions = append(work.actions, startAgent(key, member))
+		case state == reporting.JobFailed && !agent.Terminating:
+			work.actions = append(work.actions, o.removeAgent(key)...)
 			work.trouble = fmt.Sprintf("%s: %s", member, agent.Message)
-		case problem != "":
-			work.trouble = fmt.Sprintf("%s: %s", member, problem)
+		default:
+			if problem := cmp.Or(o.outOfReach(kind, member), agent.Message); problem != "" {
+				work.trouble = fmt.Sprintf("%s: %s", member, problem)
+			}
 		}
 		work.done = false
 	}
@@ -67,34 +86,35 @@ func (o Observation) renewAgents(d *Decision) {
 	if d.Report.Phase.Finished() {
 		return
 	}
-	for _, key := range slices.SortedFunc(maps.Keys(o.Agents), func(a, b AgentKey) int { return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Index-b.Index) }) {
-		agent, removal := o.Agents[key], RemoveAgent{key}
-		if agent.NeedsNewPod() && !slices.Contains(d.Actions, Action(removal)) {
-			d.Actions = append(d.Actions, removal)
+	for _, key := range o.agentKeys() {
+		removal := AgentStep{JobStep: reporting.RemoveJob, AgentKey: key}
+		if o.Agents[key].RunStep() == reporting.RemoveJob && !slices.Contains(d.Actions, Action(removal)) {
+			d.add(removal)
 		}
 	}
+}
+
+// agentKeys returns the keys of all agents, in a stable order.
+func (o Observation) agentKeys() []AgentKey {
+	return slices.SortedFunc(maps.Keys(o.Agents), func(a, b AgentKey) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Index-b.Index)
+	})
 }
 
 // ownAgents returns the existing agents of a kind. Examine agents may also exist for members that were excluded later.
 func (o Observation) ownAgents(kind Kind) (keys []AgentKey) {
 	for i := range len(o.Recorded.Members) + len(o.Recorded.LeftBehind) {
-		if key := (AgentKey{kind, i}); o.Agents[key].Exists && !o.Agents[key].Foreign {
+		if key := (AgentKey{kind, i}); o.Agents[key].IsOwn() {
 			keys = append(keys, key)
 		}
 	}
 	return keys
 }
 
-// removals returns the actions that remove the agents of a kind. One that only reads is abandoned if its node is lost.
+// removals returns the actions that remove the agents of a kind.
 func (o Observation) removals(kind Kind) (actions []Action) {
-	onlyReads := kind == Check || kind == Examine || kind == Bind
 	for _, key := range o.ownAgents(kind) {
-		switch agent := o.Agents[key]; {
-		case agent.IsStranded() && onlyReads:
-			actions = append(actions, AbandonAgent{key})
-		case !agent.Terminating:
-			actions = append(actions, RemoveAgent{key})
-		}
+		actions = append(actions, o.removeAgent(key)...)
 	}
 	return actions
 }

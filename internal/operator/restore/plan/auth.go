@@ -63,9 +63,7 @@ func (o Observation) awaitAuthMode(d *Decision, kind Kind) {
 		return
 	}
 	for _, key := range o.refusedProtectedData(kind) {
-		if !o.Agents[key].Terminating {
-			d.add(RemoveAgent{key})
-		}
+		d.add(o.removeAgent(key)...)
 	}
 	const message = "Restarting the agents, because the cluster now accepts data that requires authentication"
 	o.report(d, o.Recorded.Phase, v1alpha1.ReasonRestoring, message)

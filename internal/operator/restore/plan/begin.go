@@ -21,7 +21,6 @@ func (o Observation) begin(d *Decision) {
 	// the latest revision and which leases expire. The archive may grow, so the agents of the volumes could disagree.
 	if o.Survivor == nil && (!c.AwaitsFirstData || o.Latest || o.Backup.Undated) {
 		o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, "Checking the data to restore")
-		d.RequeueAfter = immediately
 		return
 	}
 	o.beginChanges(d)
@@ -55,7 +54,7 @@ func (r Report) withLoss(message string) string {
 
 // beginChanges goes on to the first phase that changes something: the checks are done.
 func (o Observation) beginChanges(d *Decision) {
-	d.RequeueAfter = immediately
+	d.RequeueAfter = 0
 	d.Report.Loss = o.Reach.loss(d.Report.TargetRevision)
 	switch {
 	case o.Cluster.AwaitsFirstData:

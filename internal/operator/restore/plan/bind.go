@@ -70,18 +70,16 @@ func (o Observation) bindAgents(unbound []string) (actions []Action, problems []
 		switch agent := o.Agents[key]; {
 		case o.isLost(member):
 		case o.Claims[member].Terminating:
-			if agent.IsRemovable() {
-				actions = append(actions, RemoveAgent{key})
-			}
+			actions = append(actions, o.removeAgent(key)...)
 			problems = append(problems, fmt.Sprintf("the PVCs of %s are terminating", member))
 		case o.Claims[member].Missing:
 			actions = append(actions, MakeClaims{Member: member})
-		case agent.Foreign:
+		case agent.State() == reporting.JobForeign:
 			problems = append(problems, nameTaken(o.Name, key))
-		case !agent.Exists && (placed || !slices.Contains(unbound, member)):
-			actions = append(actions, StartAgent{key, member})
+		case agent.State() == reporting.JobMissing && (placed || !slices.Contains(unbound, member)):
+			actions = append(actions, startAgent(key, member))
 		case agent.Ended && !agent.Terminating:
-			actions = append(actions, RemoveAgent{key}) // It was evicted.
+			actions = append(actions, o.removeAgent(key)...) // It was evicted.
 		case agent.Message != "":
 			problems = append(problems, fmt.Sprintf("%s: %s", member, agent.Message))
 		}

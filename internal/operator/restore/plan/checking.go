@@ -33,32 +33,32 @@ func (o Observation) check(d *Decision) {
 	var targets []int64
 	for i, member := range o.checkedFor() {
 		key := AgentKey{Check, i}
-		switch agent := o.Agents[key]; {
-		case agent.Foreign:
-			d.Actions = nil
-			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+nameTaken(o.Name, key))
-			return
-		case agent.IsStranded():
-			d.Actions = append(d.Actions, AbandonAgent{key})
-			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
-		case agent.Ended && agent.Failed:
-			d.Actions = nil
-			message := "No data was changed: " + agent.Message
-			if member != "" {
-				message += " (" + member + ")"
-			}
-			o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, message+o.Backup.MovedStoreAdvice)
-			return
-		case !agent.Exists:
-			d.Actions = append(d.Actions, StartAgent{key, member})
+		switch agent := o.Agents[key]; agent.State() {
+		case reporting.JobMissing:
+			d.add(startAgent(key, member))
 			lacks = append(lacks, "starting an agent")
-		case agent.Ended && agent.Checked != nil:
-			targets = append(targets, agent.Checked.Target)
-		case agent.Ended && !agent.Terminating:
-			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod; another agent finds it out again.
-			lacks = append(lacks, "restarting the agent")
-		default:
+		case reporting.JobForeign:
+			o.refuseData(d, nameTaken(o.Name, key))
+			return
+		case reporting.JobBlocked, reporting.JobRunning:
 			lacks = append(lacks, agentState(agent))
+		case reporting.JobOnLostNode:
+			d.add(o.removeAgent(key)...)
+			lacks = append(lacks, fmt.Sprintf("restarting the agent because node %s is unreachable", agent.LostOn))
+		case reporting.JobFailed:
+			cause := agent.Message
+			if member != "" {
+				cause += " (" + member + ")"
+			}
+			o.refuseData(d, cause+o.Backup.MovedStoreAdvice)
+			return
+		case reporting.JobSucceeded:
+			if agent.Checked != nil {
+				targets = append(targets, agent.Checked.Target)
+				continue
+			}
+			d.add(o.removeAgent(key)...) // Its result is lost with its pod.
+			lacks = append(lacks, "restarting the agent")
 		}
 	}
 	if len(lacks) == 0 {
@@ -73,6 +73,12 @@ func (o Observation) check(d *Decision) {
 	slices.Sort(lacks)
 	message := join(": ", "Checking the data to restore"+o.estimate(), join("; ", slices.Compact(lacks)...))
 	o.report(d, v1alpha1.RestorePhaseChecking, v1alpha1.ReasonRestoring, message+o.adviceIfUnread())
+}
+
+// refuseData ends a restore whose data could not be checked.
+func (o Observation) refuseData(d *Decision, cause string) {
+	d.Actions = nil
+	o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: "+cause)
 }
 
 // checkedTime returns the earliest time of the data that a Check agent has reported, or nil.

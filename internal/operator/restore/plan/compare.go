@@ -35,25 +35,34 @@ func (o Observation) compare(d *Decision) {
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, "The cluster is available; waiting for the verification of its backup")
 	case o.Completion == ConfirmNow && !agent.Ended && o.comparisonIsStuck():
 		o.confirmUnverified(d, cmp.Or(agent.Message, nameTaken(o.Name, key)))
-	case agent.Foreign:
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonWaiting, nameTaken(o.Name, key))
-	case !agent.Exists:
-		d.Actions = append(d.Actions, StartAgent{AgentKey: key})
-	case agent.IsStranded():
-		d.Actions = append(d.Actions, AbandonAgent{key})
-	case agent.Ended:
-		o.judgeComparison(d, agent)
-	case agent.Message != "":
-		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying+": "+agent.Message)
+	default:
+		o.runComparison(d, key)
 	}
 }
 
-// judgeComparison acts on the result of the Compare agent.
+// runComparison takes the next step for the Job of the Compare agent.
+func (o Observation) runComparison(d *Decision, key AgentKey) {
+	switch agent := o.Agents[key]; agent.State() {
+	case reporting.JobMissing:
+		d.add(startAgent(key, ""))
+	case reporting.JobForeign:
+		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonWaiting, nameTaken(o.Name, key))
+	case reporting.JobBlocked, reporting.JobRunning:
+		if agent.Message != "" {
+			o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying+": "+agent.Message)
+		}
+	case reporting.JobOnLostNode:
+		d.add(o.removeAgent(key)...)
+	case reporting.JobFailed:
+		o.judgeComparison(d, agent)
+	case reporting.JobSucceeded:
+		o.finish(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
+	}
+}
+
+// judgeComparison acts on the result of a Compare agent that has failed.
 func (o Observation) judgeComparison(d *Decision, agent reporting.Job) {
 	switch {
-	case !agent.Failed:
-		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
-		d.RequeueAfter = immediately
 	case agent.Differs:
 		d.Report.Verdict = cmp.Or(agent.Message, "the cluster's data differs from the restored data")
 		o.differs(d)
@@ -62,9 +71,7 @@ func (o Observation) judgeComparison(d *Decision, agent reporting.Job) {
 	case agent.Compacted, o.Recorded.NotCompared != "": // The pod that reported that may be gone.
 		o.comesTooLate(d, agent)
 	default:
-		if !agent.Terminating {
-			d.add(RemoveAgent{AgentKey{Kind: Compare}})
-		}
+		d.add(o.removeAgent(AgentKey{Kind: Compare})...)
 		message := "The cluster is available; retrying verification: " + agent.Message
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, message)
 	}
@@ -92,8 +99,7 @@ func (o Observation) comesTooLate(d *Decision, agent reporting.Job) {
 		o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, late+why+"; waiting for etcd's consistency check")
 	default:
 		o.Recorded.NotCompared = why
-		o.report(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
-		d.RequeueAfter = immediately
+		o.finish(d, v1alpha1.RestorePhaseRestored, v1alpha1.ReasonRestored, o.content())
 	}
 }
 
@@ -161,5 +167,5 @@ func (r Report) dated(prefix string) string {
 
 // awaitsVerification reports whether only the deferred verification of the backup is left.
 func (o Observation) awaitsVerification(comparison reporting.Job) bool {
-	return o.Backup.Verifying && comparison.Ended && !comparison.Failed
+	return o.Backup.Verifying && comparison.State() == reporting.JobSucceeded
 }

@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -14,7 +12,6 @@ func (o Observation) awaitCompletion(d *Decision) {
 	if o.Completion != Manual && o.Completion != RollBackNow {
 		message := o.content() + "; the previous data is deleted"
 		o.report(d, v1alpha1.RestorePhaseConfirming, v1alpha1.ReasonRestored, message)
-		d.RequeueAfter = immediately
 		return
 	}
 	o.keepNotes(d)
@@ -64,7 +61,8 @@ func (o Observation) confirm(d *Decision) {
 // unconfirmed are the members whose previous data has not been deleted yet.
 func (o Observation) unconfirmed() (members []string) {
 	for i, member := range o.Recorded.Members {
-		if agent := o.Agents[AgentKey{Confirm, i}]; (!agent.Ended || agent.Failed) && !o.doesWithout(Confirm, member) && !o.Claims[member].Missing {
+		deleted := o.Agents[AgentKey{Confirm, i}].State() == reporting.JobSucceeded
+		if !deleted && !o.doesWithout(Confirm, member) && !o.Claims[member].Missing {
 			members = append(members, member)
 		}
 	}
@@ -74,12 +72,11 @@ func (o Observation) unconfirmed() (members []string) {
 // cleanUp removes the agents of a restore that is over, lets the spec of the cluster count again, and lets the EtcdRestore be deleted. A comparison
 // that has failed stays, so that its log can be read. All others hold volumes, see [Observation.releaseVolumes].
 func (o Observation) cleanUp(d *Decision) {
-	for key, agent := range o.Agents {
-		if agent.Exists && !agent.Foreign && !agent.Terminating && (!agent.Ended || !agent.Failed || key.Kind != Compare) {
-			d.Actions = append(d.Actions, RemoveAgent{key})
+	for _, key := range o.agentKeys() {
+		if key.Kind != Compare || o.Agents[key].State() != reporting.JobFailed {
+			d.add(o.removeAgent(key)...)
 		}
 	}
-	slices.SortFunc(d.Actions, func(a, b Action) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
 	d.add(o.Safety.cancellation()...)
 	d.add(o.Discarded.cancellation()...)
 	if o.Cluster.PinnedFor == o.Name && !o.clusterReplaced() || o.Cluster.PinnedFor == "" && o.Cluster.LacksOrigin {

@@ -10,7 +10,6 @@ import (
 
 // When to look again. Jobs and the ends of their pods, the cluster and its StatefulSets are watched.
 const (
-	immediately     = time.Millisecond
 	stepInterval    = 500 * time.Millisecond
 	waitingInterval = 3 * time.Second
 )
@@ -110,7 +109,7 @@ func (o Observation) decide(d *Decision) {
 	case o.Completion == RollBackNow && o.isPreparing():
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "No data was changed: spec.completion was set to RollBack before the restore started")
 	case !o.HasFinalizer:
-		d.Actions, d.RequeueAfter = append(d.Actions, AddFinalizer{}), immediately
+		d.add(AddFinalizer{})
 		if phase == "" { // Else somebody has taken it away, as kubectl replace does. From its beginning, the restore would replace what clients have written since.
 			o.report(d, v1alpha1.RestorePhasePending, v1alpha1.ReasonWaiting, "Starting the restore")
 		}
@@ -228,10 +227,10 @@ func (o Observation) advance(d *Decision) {
 	}
 }
 
-// finish ends the restore. The next round cleans up.
+// finish ends the restore, or its current phase. It sets no timer, because a change of phase starts a reconcile.
 func (o Observation) finish(d *Decision, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) {
 	o.report(d, phase, reason, message)
-	d.RequeueAfter = immediately
+	d.RequeueAfter = 0
 }
 
 // report sets the phase and the condition that users see.

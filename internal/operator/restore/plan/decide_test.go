@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
 
@@ -32,8 +33,9 @@ func TestClaimsSayNothingMeanwhile(t *testing.T) {
 		t.Helper()
 		for range 60 {
 			for _, action := range w.step().Actions {
-				start, is := action.(StartAgent)
-				if mark := w.Claims[start.Member].ClusterID; is && (start.Kind == Fill || start.Kind == RollBack) && mark != state.Unsettled {
+				start, _ := action.(AgentStep)
+				changes := start.JobStep == reporting.StartJob && (start.Kind == Fill || start.Kind == RollBack)
+				if mark := w.Claims[start.Member].ClusterID; changes && mark != state.Unsettled {
 					t.Errorf("%s begins at the volume of %s, whose claim says %q", start.Kind, start.Member, mark)
 				}
 			}
@@ -64,12 +66,11 @@ func TestAnotherCluster(t *testing.T) {
 			d := Decide(w.Observation)
 			w.Recorded = d.Report
 			for _, action := range d.Actions {
-				switch action.(type) {
-				case RemoveFinalizer, RemoveAgent:
-					w.do(action)
-				default:
-					t.Errorf("in %s: %T is done to another cluster", phase, action)
+				if verb, _ := describeAction(action); verb != "RemoveFinalizer" && verb != "RemoveAgent" {
+					t.Errorf("in %s: %s is done to another cluster", phase, verb)
+					continue
 				}
+				w.do(action)
 			}
 		}
 		if w.Recorded.Phase != v1alpha1.RestorePhaseFailed || w.HasFinalizer || !strings.Contains(w.Recorded.Condition().Message, "The EtcdCluster was recreated: create another EtcdRestore for it") {

@@ -34,7 +34,7 @@ func (o Observation) fill(d *Decision) {
 	case len(marks) > 0:
 		d.add(marks...)
 		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
-		d.RequeueAfter = immediately
+		d.proceed()
 	case len(o.outdatedMembers()) > 0:
 		o.replaceOutdatedPVCs(d)
 	case o.needsBinding():
@@ -88,8 +88,7 @@ func (o Observation) fillVolumes(d *Decision) {
 	o.recordFreeze(&d.Report)
 	_, d.Report.WithoutPreviousData = o.previousMembers()
 	d.Report.Loss = cmp.Or(d.Report.Loss, o.Safety.unsaved(d.Report.EarlierRevision))
-	o.report(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
-	d.RequeueAfter = immediately
+	o.finish(d, v1alpha1.RestorePhaseStarting, v1alpha1.ReasonRestoring, "Starting the members")
 }
 
 // dataTime returns the time of the restored data, or nil if it is unknown. A survivor's data ends when the quorum was lost.
@@ -114,40 +113,55 @@ func (o Observation) fillEach(d *Decision) (filled []task.Filled, lacks, failed 
 	for i, member := range o.Recorded.Members {
 		key, claim := AgentKey{Fill, i}, o.Claims[member]
 		agent := o.Agents[key]
-		switch {
-		case o.isLost(member):
-		case claim.Terminating && o.Survivor != nil && agent.IsRemovable():
-			lacks = append(lacks, fmt.Sprintf("the PVCs of %s are terminating, and have the only copy of the data: to "+
-				"keep it, set the reclaim policy of their PVs to Retain. Then run: %s",
-				member, o.Namespace.Delete("job", JobName(o.Name, key))))
-		case claim.Terminating:
-			if agent.IsRemovable() {
-				d.add(RemoveAgent{key}) // Kubernetes keeps a PVC while a pod names it, even one that has finished.
+		if o.isLost(member) {
+			continue
+		}
+		if claim.Terminating || claim.Missing {
+			lacks = append(lacks, o.awaitPVCs(d, key, member))
+			continue
+		}
+		switch agent.State() {
+		case reporting.JobMissing:
+			if blocker := backupIsReady(o); !blocker.IsZero() {
+				lacks = append(lacks, blocker.Message())
+				continue
 			}
-			lacks = append(lacks, fmt.Sprintf("the PVCs of %s are terminating", member))
-		case claim.Missing:
-			d.Actions = append(d.Actions, MakeClaims{Member: member})
-			lacks = append(lacks, fmt.Sprintf("creating the PVCs of %s", member))
-			d.RequeueAfter = immediately
-		case agent.Foreign:
+			d.add(startAgent(key, member))
+			lacks = append(lacks, "starting an agent for "+member)
+		case reporting.JobForeign:
 			failed = append(failed, nameTaken(o.Name, key))
-		case !agent.Exists && !backupIsReady(o).IsZero():
-			lacks = append(lacks, backupIsReady(o).Message()) // There is nothing to fill it with.
-		case !agent.Exists:
-			d.Actions = append(d.Actions, StartAgent{key, member})
-			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
-		case agent.Ended && !agent.Failed && agent.Filled != nil:
-			filled = append(filled, *agent.Filled)
-		case agent.Ended && !agent.Failed:
-			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod. Another one finds the volume filled, and reports again.
-			lacks = append(lacks, fmt.Sprintf("restarting the agent for %s", member))
-		case agent.Ended:
-			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
-		default:
+		case reporting.JobBlocked, reporting.JobRunning, reporting.JobOnLostNode:
 			lacks = append(lacks, join("; ", "restoring the volume of "+member, agentState(agent)))
+		case reporting.JobFailed:
+			failed = append(failed, fmt.Sprintf("%s: %s", member, agent.Message))
+		case reporting.JobSucceeded:
+			if agent.Filled != nil {
+				filled = append(filled, *agent.Filled)
+				continue
+			}
+			// Its result is lost with its pod. Another agent finds the volume restored, and reports again.
+			d.add(o.removeAgent(key)...)
+			lacks = append(lacks, "restarting the agent for "+member)
 		}
 	}
 	return filled, lacks, failed
+}
+
+// awaitPVCs replaces the missing or terminating PVCs of a member, and returns what the restore waits for.
+func (o Observation) awaitPVCs(d *Decision, key AgentKey, member string) string {
+	removal := o.removeAgent(key) // Kubernetes keeps a PVC while a pod names it, even one that has finished.
+	switch {
+	case !o.Claims[member].Terminating:
+		d.add(MakeClaims{Member: member})
+		d.proceed()
+		return "creating the PVCs of " + member
+	case o.Survivor != nil && len(removal) > 0:
+		return fmt.Sprintf("the PVCs of %s are terminating, and have the only copy of the data: to "+
+			"keep it, set the reclaim policy of their PVs to Retain. Then run: %s",
+			member, o.Namespace.Delete("job", JobName(o.Name, key)))
+	}
+	d.add(removal...)
+	return fmt.Sprintf("the PVCs of %s are terminating", member)
 }
 
 // estimate says how long it may take until agents have read everything, as far as that is known. It changes in tens of percent, since each change is told in

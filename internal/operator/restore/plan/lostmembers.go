@@ -37,7 +37,8 @@ func (o Observation) canLose(members []string) bool {
 }
 
 func (o Observation) recordLost(d *Decision, members []string) {
-	d.Report.LostMembers, d.RequeueAfter = slices.Concat(o.Recorded.LostMembers, members), immediately
+	d.Report.LostMembers = slices.Concat(o.Recorded.LostMembers, members)
+	d.proceed()
 	d.Events = append(d.Events, reporting.Event{Warning: true, Reason: v1alpha1.ReasonMemberLost, Message: o.lostMessage(members)})
 }
 
@@ -90,11 +91,11 @@ func (o Observation) lostWhileFilling() []string {
 	idle, inProgress := o.lastsFor(o.idleSince(Fill)) >= idleLimit, false
 	unfinished := o.membersWhere(func(i int, member string) bool {
 		agent := o.Agents[AgentKey{Fill, i}]
-		if agent.Ended && !agent.Failed && agent.Filled != nil {
+		if agent.State() == reporting.JobSucceeded && agent.Filled != nil {
 			return false
 		}
 		// An agent that never starts may have a volume that cannot be attached.
-		stuck := idle && agent.Exists && !agent.Foreign && !agent.Running && !agent.Ended
+		stuck := idle && agent.IsOwn() && !agent.Running && !agent.Ended
 		inProgress = inProgress || !stuck && !o.isUnreachable(member)
 		return true
 	})
@@ -106,7 +107,9 @@ func (o Observation) lostWhileFilling() []string {
 
 // lostWhileStarting are the members whose Fill agents cannot be removed, because their nodes are unreachable.
 func (o Observation) lostWhileStarting() []string {
-	return o.membersWhere(func(i int, _ string) bool { return o.Agents[AgentKey{Fill, i}].IsStranded() })
+	return o.membersWhere(func(i int, _ string) bool {
+		return o.Agents[AgentKey{Fill, i}].State() == reporting.JobOnLostNode
+	})
 }
 
 // lostWhileRollingBack are the members that cannot be stopped, or cannot get their previous data back.
@@ -118,7 +121,7 @@ func (o Observation) lostWhileRollingBack() []string {
 	})) > 0
 	lost := o.membersWhere(func(i int, member string) bool {
 		agent := o.Agents[AgentKey{RollBack, i}]
-		if agent.Ended && !agent.Failed || o.doesWithout(RollBack, member) {
+		if agent.State() == reporting.JobSucceeded || o.doesWithout(RollBack, member) {
 			return false
 		}
 		return o.isUnreachable(member) || o.Places[member].Doomed || late && !o.Claims[member].Missing

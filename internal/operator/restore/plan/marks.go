@@ -69,7 +69,7 @@ func (d *Decision) resume(actions []Action) {
 	d.RequeueAfter = stepInterval
 	for _, action := range actions {
 		if _, marks := action.(MarkClaims); marks {
-			d.RequeueAfter = immediately
+			d.proceed()
 		}
 	}
 }

@@ -22,8 +22,7 @@ func (o Observation) backUp(d *Decision) {
 		o.finish(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRestoreFailed, message)
 	case s.Complete:
 		d.Events = append(d.Events, s.event())
-		o.report(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
-		d.RequeueAfter = immediately
+		o.finish(d, v1alpha1.RestorePhaseStopping, v1alpha1.ReasonRestoring, "Stopping the members")
 	default:
 		reason := v1alpha1.ReasonRestoring
 		if s.Waits {

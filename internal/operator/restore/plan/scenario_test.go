@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/datadriven"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
 // TestScenarios runs the files in testdata. Each command first applies the [situation] below it.
@@ -130,8 +132,7 @@ func (w *world) run(d *datadriven.TestData, out *transcript) {
 func reaches(d Decision, word string) bool {
 	return string(d.Report.Phase) == word || slices.ContainsFunc(d.Actions, func(action Action) bool {
 		verb, object := describeAction(action)
-		_, starts := action.(StartAgent)
-		return verb == word || (starts && strings.HasPrefix(object, word))
+		return verb == word || (verb == reporting.StartJob.StepName() && strings.HasPrefix(object, word))
 	})
 }
 

@@ -32,8 +32,7 @@ func (o Observation) start(d *Decision) {
 		return
 	}
 	d.Report.AvailableAt = reporting.TimeTo(o.Now)
-	o.report(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
-	d.RequeueAfter = immediately
+	o.finish(d, v1alpha1.RestorePhaseComparing, v1alpha1.ReasonRestoring, verifying)
 }
 
 // awaitAvailability waits for the members. Without previous data, only a confirmation makes way for another restore.

@@ -21,8 +21,7 @@ func (o Observation) stop(d *Decision) {
 		if o.mayBeBack(d.Report.LeftBehind) {
 			d.Report.ForgottenAt = reporting.TimeTo(o.Now)
 		}
-		o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
-		d.RequeueAfter = immediately
+		o.finish(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, "Restoring the volumes")
 	case o.canLose(o.lostWhileStopping()):
 		o.recordLost(d, o.lostWhileStopping())
 	case !o.Recorded.StoppedAt.IsZero() && o.lastsFor(reporting.TimeOf(o.Recorded.StoppedAt)) >= idleLimit:

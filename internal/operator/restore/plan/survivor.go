@@ -82,28 +82,35 @@ func (o Observation) examine(d *Decision) {
 	limit := silenceLimit
 	for i, member := range o.Recorded.Members {
 		key, agent := AgentKey{Examine, i}, o.Agents[AgentKey{Examine, i}]
-		switch {
-		case !o.maySurvive(member):
-		case o.Claims[member].Missing:
+		if !o.maySurvive(member) {
+			continue
+		}
+		if o.Claims[member].Missing {
 			found = append(found, Survivor{member, task.Survivor{DatabaseDamage: "its PVCs were deleted"}})
-		case agent.Foreign:
-			lacks, limit = append(lacks, nameTaken(o.Name, key)), idleLimit
-		case !agent.Exists:
-			d.Actions = append(d.Actions, StartAgent{key, member})
-			lacks = append(lacks, fmt.Sprintf("starting an agent for %s", member))
-		case agent.Ended && agent.Survivor != nil:
+			continue
+		}
+		if agent.Ended && agent.Survivor != nil {
 			found = append(found, Survivor{member, *agent.Survivor})
-		case agent.Ended && agent.Failed:
-			// An agent tells of damaged data, and fails only if it cannot read them. They may be the best that there are.
-			lacks, limit = append(lacks, fmt.Sprintf("the data of %s cannot be read: %s", member, agent.Message)), idleLimit
-		case agent.Ended:
-			d.Actions = append(d.Actions, RemoveAgent{key}) // Its result is lost with its pod.
-			lacks = append(lacks, fmt.Sprintf("restarting the agent for %s", member))
-		default:
+			continue
+		}
+		switch agent.State() {
+		case reporting.JobMissing:
+			d.add(startAgent(key, member))
+			lacks = append(lacks, "starting an agent for "+member)
+		case reporting.JobForeign:
+			lacks, limit = append(lacks, nameTaken(o.Name, key)), idleLimit
+		case reporting.JobBlocked, reporting.JobRunning, reporting.JobOnLostNode:
 			lacks = append(lacks, join("; ", "inspecting the volume of "+member, agent.Message))
 			if !agent.Running {
 				limit = idleLimit
 			}
+		case reporting.JobFailed:
+			// An agent reports damaged data in its result. Data that it cannot read may be the most recent.
+			lacks = append(lacks, fmt.Sprintf("the data of %s cannot be read: %s", member, agent.Message))
+			limit = idleLimit
+		case reporting.JobSucceeded:
+			d.add(o.removeAgent(key)...) // Its result is lost with its pod.
+			lacks = append(lacks, "restarting the agent for "+member)
 		}
 	}
 	switch {
@@ -152,7 +159,7 @@ func (o Observation) choose(d *Decision, found []Survivor) {
 	}
 	r.ProgressedAt = reporting.TimeTo(o.Now)
 	o.report(d, v1alpha1.RestorePhaseFilling, v1alpha1.ReasonRestoring, why)
-	d.RequeueAfter = immediately
+	d.proceed()
 }
 
 // loss says which writes may be lost, as far as that is known. A write is acknowledged when a majority of the voters has it. So nothing is missing in the

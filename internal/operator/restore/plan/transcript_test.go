@@ -51,7 +51,7 @@ func (t *transcript) add(d Decision, now time.Time) {
 		t.decisions = append(t.decisions, fmt.Sprintf("... %s later\n", waited.Round(10*time.Second)))
 	}
 	t.printedAt = now
-	if d.RequeueAfter > immediately {
+	if d.RequeueAfter > 0 {
 		changes += fmt.Sprintf("  again in %s\n", d.RequeueAfter)
 	}
 	t.decisions = append(t.decisions, head+body+changes)
@@ -155,12 +155,8 @@ func describeActions(actions []Action) string {
 func describeAction(action Action) (verb, object string) {
 	verb = strings.TrimPrefix(fmt.Sprintf("%T", action), "plan.")
 	switch a := action.(type) {
-	case StartAgent:
-		return verb, strings.TrimSuffix(agentName(a.AgentKey)+" for "+a.Member, " for ")
-	case RemoveAgent:
-		return verb, agentName(a.AgentKey)
-	case AbandonAgent:
-		return verb, agentName(a.AgentKey)
+	case AgentStep:
+		return a.StepName(), strings.TrimSuffix(agentName(a.AgentKey)+" for "+a.Member, " for ")
 	case StopCluster, ResumeCluster:
 		return verb, strings.Trim(fmt.Sprintf("%+v", a), "{}")
 	}

@@ -277,7 +277,17 @@ func (w *world) do(action Action) {
 			w.volumes[a.Member] = data
 		}
 		delete(w.left, a.Member)
-	case StartAgent:
+	case AgentStep:
+		w.agentStep(a)
+	}
+}
+
+func (w *world) agentStep(a AgentStep) {
+	w.Helper()
+	switch a.JobStep {
+	case reporting.KeepJob:
+		w.Errorf("the step for %v does nothing", a.AgentKey)
+	case reporting.StartJob:
 		if w.running && (a.Kind == Fill || a.Kind == RollBack || a.Kind == Examine) {
 			w.Errorf("%s is started while members run", a.Kind)
 		}
@@ -285,10 +295,10 @@ func (w *world) do(action Action) {
 			w.Errorf("the Fill agent of %s starts before its volume is bound and unmounted", a.Member)
 		}
 		w.Agents[a.AgentKey] = reporting.Job{Exists: true}
-	case AbandonAgent:
+	case reporting.AbandonJob:
 		delete(w.dead, a.AgentKey)
 		delete(w.Agents, a.AgentKey)
-	case RemoveAgent:
+	case reporting.RemoveJob:
 		if node := w.dead[a.AgentKey]; node != "" {
 			w.Agents[a.AgentKey] = reporting.Job{Exists: true, Terminating: true, LostOn: node}
 			return

@@ -17,10 +17,6 @@ import (
 // keysRecheck is when a restore of keys looks again at what no event reports, such as a missing Secret.
 const keysRecheck = 10 * time.Second
 
-// cleanUpDelay is when the Jobs of a finished restore are deleted. Its status write triggers no reconcile, and the Jobs
-// may not change again.
-const cleanUpDelay = time.Millisecond
-
 // progressInterval is the time between two updates of the progress. Each write of the status triggers a reconcile,
 // which would otherwise find a new count to write.
 const progressInterval = 3 * time.Second
@@ -53,19 +49,9 @@ type Observation struct {
 type Decision struct {
 	Report        restoreplan.Report
 	Events        []reporting.Event
-	Restore, Undo JobStep
+	Restore, Undo reporting.JobStep
 	RequeueAfter  time.Duration
 }
-
-// JobStep is what to do with a Job.
-type JobStep int
-
-// Steps for a Job.
-const (
-	KeepJob JobStep = iota
-	StartJob
-	DeleteJob
-)
 
 // Decide plans the next step of a restore of keys. A phase is recorded before its Job starts, and a Job is deleted only after its result is.
 func Decide(o Observation) Decision {
@@ -79,7 +65,7 @@ func Decide(o Observation) Decision {
 	case o.RollBack && phase != v1alpha1.RestorePhaseRolledBack:
 		o.rollBack(&d)
 	case phase.Finished():
-		d.Restore, d.Undo = cleanUpKeys(o.Restore), cleanUpKeys(o.Undo)
+		d.Restore, d.Undo = o.Restore.StopStep(), o.Undo.StopStep()
 	case phase == v1alpha1.RestorePhaseWriting:
 		o.write(&d)
 	case o.Refused != "":
@@ -92,8 +78,6 @@ func Decide(o Observation) Decision {
 	}
 	if !d.Report.Phase.Finished() {
 		d.RequeueAfter = cmp.Or(d.RequeueAfter, keysRecheck)
-	} else if d.Report.Phase != o.Recorded.Phase {
-		d.RequeueAfter = cleanUpDelay
 	}
 	ready := d.Report.Condition()
 	if d.Report.Phase == v1alpha1.RestorePhaseRolledBack {
@@ -142,12 +126,12 @@ func (o Observation) rollBack(d *Decision) {
 	case o.Recorded.ClusterID == "" || o.DryRun:
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back; no keys had been changed")
 	case o.isOvertaken() && (agent.Keys == nil || agent.Failed):
-		d.Restore = cleanUpKeys(o.Restore)
-		d.Undo = cleanUpKeys(agent)
+		d.Restore = o.Restore.StopStep()
+		d.Undo = agent.StopStep()
 		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "Not rolled back, because "+replaced)
-	case o.Restore.Exists && !o.Restore.Foreign:
+	case o.Restore.IsOwn():
 		// Its pod must be gone, or it could write a key after the undo has passed it.
-		d.Restore = cleanUpKeys(o.Restore)
+		d.Restore = o.Restore.StopStep()
 		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, "Waiting for the restore's pod to stop")
 	case agent.Keys != nil && !agent.Failed:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
@@ -160,20 +144,25 @@ func (o Observation) rollBack(d *Decision) {
 }
 
 // run starts an agent, or reports on the one that runs.
-func (o Observation) run(d *Decision, agent reporting.Job, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) (step JobStep) {
+func (o Observation) run(
+	d *Decision, agent reporting.Job, phase v1alpha1.RestorePhase, reason reporting.Reason, message string,
+) reporting.JobStep {
 	problem := agent.Message
-	switch {
-	case agent.Foreign:
+	step := agent.RunStep()
+	switch agent.State() {
+	case reporting.JobMissing:
+		if o.Waiting != "" {
+			o.report(d, phase, v1alpha1.ReasonWaiting, o.Waiting)
+			return reporting.KeepJob
+		}
+		problem = o.Rejected
+	case reporting.JobForeign:
 		problem = "another Job has the name of its agent; delete that Job"
-	case !agent.Exists && o.Waiting != "":
-		o.report(d, phase, v1alpha1.ReasonWaiting, o.Waiting)
-		return KeepJob
-	case !agent.Exists:
-		step, problem = StartJob, o.Rejected
-	case agent.Outdated && !agent.Running:
-		step = cleanUpKeys(agent)
-	case agent.Running:
+	case reporting.JobRunning:
 		message, d.RequeueAfter = o.withProgress(d, agent.Progress, message), progressInterval
+	case reporting.JobOnLostNode:
+		step = reporting.KeepJob // Its pod may still write keys.
+	case reporting.JobBlocked, reporting.JobFailed, reporting.JobSucceeded:
 	}
 	if problem != "" {
 		if message += ": " + problem; o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
@@ -200,13 +189,6 @@ func (o Observation) withProgress(d *Decision, progress task.Progress, message s
 	}
 	d.Report.ProgressedAt = reporting.TimeTo(o.Now)
 	return current
-}
-
-func cleanUpKeys(job reporting.Job) JobStep {
-	if job.IsRemovable() {
-		return DeleteJob
-	}
-	return KeepJob
 }
 
 func (o Observation) report(d *Decision, phase v1alpha1.RestorePhase, reason reporting.Reason, message string) {

@@ -15,6 +15,11 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
+var steps = map[reporting.JobStep]string{
+	reporting.KeepJob: "keep", reporting.StartJob: "start",
+	reporting.RemoveJob: "delete", reporting.AbandonJob: "abandon",
+}
+
 func TestDecide(t *testing.T) {
 	type observation = plan.Observation
 	now := time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)
@@ -48,7 +53,7 @@ func TestDecide(t *testing.T) {
 		"keeps a failed undo":         {observation{Recorded: in(v1alpha1.RestorePhaseRollingBack), RollBack: true, Undo: failed}, "RollingBack RestoreFailed: keep, keep; Stalled"},
 	} {
 		test.Now, test.ClusterID = now, "c1"
-		d, steps, readiness := plan.Decide(test.observation), []string{"keep", "start", "delete"}, ""
+		d, readiness := plan.Decide(test.observation), ""
 		for _, c := range reporting.ReadinessOf(d.Report.Conditions) {
 			if c.Status == reporting.True {
 				readiness = c.Type
@@ -105,8 +110,8 @@ func TestOvertakenRestore_EndsWithoutARollback(t *testing.T) {
 		d := plan.Decide(o)
 		message := d.Report.Condition().Message
 		advises := strings.Contains(message, "restore rollback")
-		if d.Report.Phase != phase || advises != advisesRollback || d.Undo == plan.StartJob {
-			t.Errorf("got %s, %q and the step %d for the undo Job; want %s", d.Report.Phase, message, d.Undo, phase)
+		if d.Report.Phase != phase || advises != advisesRollback || d.Undo == reporting.StartJob {
+			t.Errorf("got %s, %q and the step %q for the undo Job; want %s", d.Report.Phase, message, d.Undo, phase)
 		}
 		return d
 	}
@@ -128,7 +133,7 @@ func TestOvertakenRestore_EndsWithoutARollback(t *testing.T) {
 
 	o.Recorded.Phase = v1alpha1.RestorePhaseRollingBack
 	o.Undo = failed
-	if d := expect(o, v1alpha1.RestorePhaseFailed, false); d.Undo != plan.DeleteJob {
+	if d := expect(o, v1alpha1.RestorePhaseFailed, false); d.Undo != reporting.RemoveJob {
 		t.Error("the undo Job stays")
 	}
 }
@@ -140,11 +145,11 @@ func TestFinishedRestore_DeletesItsJobWithoutAnEvent(t *testing.T) {
 		ClusterID: "c2",
 	}
 	last := plan.Decide(o)
-	if !last.Report.Phase.Finished() || last.RequeueAfter == 0 {
-		t.Fatalf("the phase is %s, and the next reconcile is after %s", last.Report.Phase, last.RequeueAfter)
+	if !last.Report.Phase.Finished() {
+		t.Fatalf("the phase is %s", last.Report.Phase)
 	}
 	o.Recorded = last.Report
-	if d := plan.Decide(o); d.Restore != plan.DeleteJob || d.RequeueAfter != 0 {
-		t.Errorf("the step is %d, and the next reconcile is after %s", d.Restore, d.RequeueAfter)
+	if d := plan.Decide(o); d.Restore != reporting.RemoveJob || d.RequeueAfter != 0 {
+		t.Errorf("the step is %q, and the next reconcile is after %s", d.Restore, d.RequeueAfter)
 	}
 }
