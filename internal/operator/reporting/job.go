@@ -1,6 +1,7 @@
 package reporting
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -80,6 +81,15 @@ func (j Job) State() JobState {
 		return JobRunning
 	}
 	return JobBlocked
+}
+
+// failedJobLifetime is how long a failed Job stays at most. Its logs help with the diagnosis, but monitoring reports
+// a failed Job for as long as it exists.
+const failedJobLifetime = 24 * time.Hour
+
+// ExpiresIn returns how much longer a failed Job may stay. It is zero or less once the Job has to be removed.
+func (j Job) ExpiresIn(now time.Time) time.Duration {
+	return failedJobLifetime - now.Sub(cmp.Or(j.SaidAt, j.EndedAt)).Abs()
 }
 
 // IsOwn reports whether the Job exists and is not foreign.

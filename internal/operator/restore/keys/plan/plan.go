@@ -65,7 +65,7 @@ func Decide(o Observation) Decision {
 	case o.RollBack && phase != v1alpha1.RestorePhaseRolledBack:
 		o.rollBack(&d)
 	case phase.Finished():
-		d.Restore, d.Undo = o.Restore.StopStep(), o.Undo.StopStep()
+		d.Restore, d.Undo = o.removal(o.Restore), o.removal(o.Undo)
 	case phase == v1alpha1.RestorePhaseWriting:
 		o.write(&d)
 	case o.Refused != "":
@@ -122,58 +122,35 @@ func (o Observation) write(d *Decision) {
 }
 
 func (o Observation) rollBack(d *Decision) {
+	if o.Recorded.Phase != v1alpha1.RestorePhaseRollingBack && !o.isOvertaken() {
+		d.Report.ProgressedAt = reporting.TimeTo(o.Now)
+	}
 	switch agent := o.Undo; {
 	case o.Recorded.ClusterID == "" || o.DryRun:
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back; no keys had been changed")
 	case o.isOvertaken() && (agent.Keys == nil || agent.Failed):
-		d.Restore = o.Restore.StopStep()
-		d.Undo = agent.StopStep()
+		d.Restore = o.removal(o.Restore)
+		d.Undo = o.removal(agent)
 		o.report(d, v1alpha1.RestorePhaseFailed, v1alpha1.ReasonRefused, "Not rolled back, because "+replaced)
 	case o.Restore.IsOwn():
 		// Its pod must be gone, or it could write a key after the undo has passed it.
-		d.Restore = o.Restore.StopStep()
-		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, "Waiting for the restore's pod to stop")
+		d.Restore = o.removal(o.Restore)
+		reason, message := v1alpha1.ReasonRollingBack, "Waiting for the restore's pod to stop"
+		if o.mayWriteOnLostNode(o.Restore) {
+			reason, message = v1alpha1.ReasonRestoreBlocked, message+": "+describeLostNode(o.Restore)
+		}
+		o.report(d, v1alpha1.RestorePhaseRollingBack, reason, message)
 	case agent.Keys != nil && !agent.Failed:
 		d.Report.KeyRestore = (*v1alpha1.KeyRestoreStatus)(agent.Keys)
 		o.report(d, v1alpha1.RestorePhaseRolledBack, v1alpha1.ReasonRolledBack, "Rolled back: "+describeKeys(agent.Keys))
 	case agent.Ended:
 		o.report(d, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRestoreFailed, fmt.Sprintf("Rollback failed: %s. To retry, delete the Job %s", agent.Message, JobName(o.Name, true)))
+		if agent.ExpiresIn(o.Now) <= 0 {
+			d.Undo = o.removal(agent)
+		}
 	default:
 		d.Undo = o.run(d, agent, v1alpha1.RestorePhaseRollingBack, v1alpha1.ReasonRollingBack, "Undoing the writes of the restore")
 	}
-}
-
-// run starts an agent, or reports on the one that runs.
-func (o Observation) run(
-	d *Decision, agent reporting.Job, phase v1alpha1.RestorePhase, reason reporting.Reason, message string,
-) reporting.JobStep {
-	problem := agent.Message
-	step := agent.RunStep()
-	switch agent.State() {
-	case reporting.JobMissing:
-		if o.Waiting != "" {
-			o.report(d, phase, v1alpha1.ReasonWaiting, o.Waiting)
-			return reporting.KeepJob
-		}
-		problem = o.Rejected
-	case reporting.JobForeign:
-		problem = "another Job has the name of its agent; delete that Job"
-	case reporting.JobRunning:
-		message, d.RequeueAfter = o.withProgress(d, agent.Progress, message), progressInterval
-	case reporting.JobOnLostNode:
-		step = reporting.KeepJob // Its pod may still write keys.
-	case reporting.JobBlocked, reporting.JobFailed, reporting.JobSucceeded:
-	}
-	if problem != "" {
-		if message += ": " + problem; o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter {
-			reason = v1alpha1.ReasonRestoreBlocked
-		}
-	}
-	if o.Now.Sub(reporting.TimeOf(d.Report.StartedAt)) >= restoreplan.BlockedAfter { // An agent retries for minutes before it reports an error.
-		message += o.MovedStoreAdvice
-	}
-	o.report(d, phase, reason, message)
-	return step
 }
 
 // withProgress appends the count of keys to a message. It repeats the recorded count unless a new one is known and due.

@@ -28,7 +28,7 @@ func TestDecide(t *testing.T) {
 	}
 	running := reporting.Job{Exists: true, Running: true}
 	stopping := reporting.Job{Exists: true, Terminating: true}
-	failed := reporting.Job{Exists: true, Ended: true, Failed: true, Message: "no space"}
+	failed := reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now, Message: "no space"}
 	done := reporting.Job{Exists: true, Ended: true, Result: task.Result{Keys: &task.KeyOutcome{Created: 2, Conflicts: 1}}}
 	for name, test := range map[string]struct {
 		observation
