@@ -80,15 +80,20 @@ func (o Observation) onEachVolume(kind Kind) volumeWork {
 	return work
 }
 
-// renewAgents removes agents that do not run, and would begin with a pod that nobody wants any more; others take their places. Somebody has mended what kept
-// them from running, and it may be that no member runs until they do.
+// renewAgents replaces agents that would start with an outdated pod, and failed Jobs that have expired while the
+// restore waits for the user.
 func (o Observation) renewAgents(d *Decision) {
 	if d.Report.Phase.Finished() {
 		return
 	}
 	for _, key := range o.agentKeys() {
+		job := o.Agents[key]
+		step := job.RunStep()
+		if job.State() == reporting.JobFailed && job.ExpiresIn(o.Now) <= 0 {
+			step = job.StopStep()
+		}
 		removal := AgentStep{JobStep: reporting.RemoveJob, AgentKey: key}
-		if o.Agents[key].RunStep() == reporting.RemoveJob && !slices.Contains(d.Actions, Action(removal)) {
+		if step == reporting.RemoveJob && !slices.Contains(d.Actions, Action(removal)) {
 			d.add(removal)
 		}
 	}

@@ -69,13 +69,10 @@ func (o Observation) unconfirmed() (members []string) {
 	return members
 }
 
-// cleanUp removes the agents of a restore that is over, lets the spec of the cluster count again, and lets the EtcdRestore be deleted. A comparison
-// that has failed stays, so that its log can be read. All others hold volumes, see [Observation.releaseVolumes].
+// cleanUp removes the agents of a finished restore, unpins the cluster's spec, and lets the EtcdRestore be deleted.
 func (o Observation) cleanUp(d *Decision) {
 	for _, key := range o.agentKeys() {
-		if key.Kind != Compare || o.Agents[key].State() != reporting.JobFailed {
-			d.add(o.removeAgent(key)...)
-		}
+		d.add(o.removeAgent(key)...)
 	}
 	d.add(o.Safety.cancellation()...)
 	d.add(o.Discarded.cancellation()...)

@@ -101,7 +101,7 @@ func (o Observation) decide(d *Decision) {
 		if o.Deleting {
 			why = "the EtcdRestore is being deleted"
 		}
-		o.rollBack(d, why)
+		o.rollBack(d, join("; ", o.Recorded.Verdict, why)) // The Job of a failed verification will be removed.
 	case o.Deleting && !o.hasBegun() && phase != v1alpha1.RestorePhaseConfirming && phase != v1alpha1.RestorePhaseRollingBack:
 		// Nothing was touched.
 		d.add(o.Safety.cancellation()...)
