@@ -23,6 +23,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 )
 
 const fieldManager = naming.FieldManager + "-recovery"
@@ -73,13 +74,22 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 	}
 	failed := failure != "" && c.Lifecycle().Recovery().Source != nil
 	if !waiting && !failed && !isRunning(cluster) || cluster.Spec.Paused || c.Lifecycle().IsStopped() {
-		return &reconcile.Result{}, nil
+		return r.removeFailedJob(ctx, c)
 	}
 	o, agent, err := r.observe(ctx, c, waiting)
 	if err != nil {
 		return nil, err
 	}
 	return r.resultOf(cluster, o, agent), nil
+}
+
+// removeFailedJob cleans up after a check that failed while the cluster stopped. The check is repeated when it runs.
+func (r *Reconciler) removeFailedJob(ctx context.Context, c resources.Cluster) (*reconcile.Result, error) {
+	job, err := jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: jobName(c)}, c.UID, false)
+	if err != nil || job.State() != reporting.JobFailed || c.Spec.Paused {
+		return &reconcile.Result{}, err
+	}
+	return &reconcile.Result{Steps: jobs.Steps(r.Writer, job.RemoveStep(), job, nil)}, nil
 }
 
 func (r *Reconciler) resultOf(cluster *v1alpha1.EtcdCluster, o plan.Observation, agent jobs.Agent) *reconcile.Result {

@@ -127,3 +127,14 @@ func TestCheck_IsRepeatedIfTheClusterChangedMeanwhile(t *testing.T) {
 		})
 	}
 }
+
+func TestFailedCheck_LeavesNoJobWhileTheClusterIsDown(t *testing.T) {
+	cluster := withStore(v1alpha1.InitialDataEmpty)
+	cluster.Status.ClusterID = "c1"
+	job := readertest.OwnJob("demo-survey", "EtcdCluster", cluster.UID, batchv1.JobFailed)
+	s := controllertest.NewSituation(t, cluster, job)
+	s.Controller = initialdata.NewReconciler(s.Frame, controllertest.Agents)
+	if reconcileTimes(t, s, 2); s.Has(job.Name, &batchv1.Job{}) {
+		t.Error("the failed Job stays, or another one has started")
+	}
+}

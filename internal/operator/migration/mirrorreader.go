@@ -50,6 +50,10 @@ func (r *MirrorReconciler) observe(ctx context.Context, c resources.Cluster) (o 
 	if o.CutOver, err = jobs.Read(ctx, r.Reader, client.ObjectKey{Namespace: c.Namespace, Name: CutOverName(c.Name)}, c.UID, o.CutOverRequested); err != nil {
 		return nil, err
 	}
+	if o.CutOverRequested && o.CutOver.Hash != "" {
+		o.CutOver.Outdated = o.CutOver.Hash != CutOverAgent(c, r.Agents).Hash()
+	}
+	o.Refused = r.Refused(c.EtcdCluster).CauseFor(reporting.StartJob.StepName())
 	switch {
 	case o.Wanted && (!o.Deployment.Ready || o.Verified()):
 		err = r.readPods(ctx, o)

@@ -36,6 +36,8 @@ type Mirror struct {
 	MaxLag     time.Duration
 	Deployment Deployment
 	CutOver    reporting.Job
+	// Refused is the API server's error for the last attempt to start the cut-over's Job.
+	Refused string
 	// Service is the client Service. It is read only between the cut-over and the True condition.
 	Service  Service
 	Recorded reporting.Condition
@@ -92,7 +94,7 @@ func DecideMirror(o Mirror) MirrorDecision {
 	if cutsOver && (o.Deployment.Ready || o.CutOver.Exists) {
 		d = o.cutOver()
 	}
-	if o.CutOverRequested && !cutsOver {
+	if !cutsOver {
 		d.CutOver = o.CutOver.RemoveStep() // It may have compared the data from before the restore.
 	}
 	d.ApplyDeployment = true
@@ -209,6 +211,9 @@ func (o Mirror) cutOver() (d MirrorDecision) {
 	switch job.State() {
 	case reporting.JobMissing:
 		d = o.report(v1alpha1.ReasonCuttingOver, "starting the cut-over agent", mirrorRetry)
+		if o.Refused != "" {
+			d = o.report(v1alpha1.ReasonCutOverFailed, o.Refused+"; retrying", mirrorRetry)
+		}
 	case reporting.JobForeign:
 		message := fmt.Sprintf("Job %s exists and does not belong to this cluster: delete it", job.Name)
 		d = o.report(v1alpha1.ReasonNameTaken, message, mirrorRetry)

@@ -22,6 +22,7 @@ func TestDecideMirror_CutOver(t *testing.T) {
 		mirror  plan.Deployment
 		job     reporting.Job
 		restore string
+		refused string
 		actions []plan.Action
 		step    reporting.JobStep
 		reason  reporting.Reason
@@ -38,6 +39,13 @@ func TestDecideMirror_CutOver(t *testing.T) {
 			mirror: running, job: verified, restore: "undo",
 			step: reporting.RemoveJob, reason: v1alpha1.ReasonCuttingOver,
 		},
+		"reports a refused Job": {
+			mirror: running, refused: "exceeded quota", step: reporting.StartJob, reason: v1alpha1.ReasonCutOverFailed,
+		},
+		"replaces an outdated Job": {
+			mirror: running, job: reporting.Job{Exists: true, Outdated: true},
+			step: reporting.RemoveJob, reason: v1alpha1.ReasonCuttingOver,
+		},
 		"backs off after a failure": {mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now}, reason: v1alpha1.ReasonCutOverFailed},
 		"retries after the backoff": {
 			mirror: running, job: reporting.Job{Exists: true, Ended: true, Failed: true, EndedAt: now.Add(-time.Minute)},
@@ -46,7 +54,7 @@ func TestDecideMirror_CutOver(t *testing.T) {
 	} {
 		got := plan.DecideMirror(plan.Mirror{
 			Now: now, Mirrors: true, Wanted: true, Annotated: true, HasAgentImage: true, CutOverRequested: true,
-			Deployment: test.mirror, CutOver: test.job, PendingRestore: test.restore,
+			Deployment: test.mirror, CutOver: test.job, PendingRestore: test.restore, Refused: test.refused,
 		})
 		if got.CutOver != test.step {
 			t.Errorf("%s: the step for the Job is %q, want %q", name, got.CutOver, test.step)
