@@ -247,6 +247,10 @@ type EtcdBackupStatus struct {
 	// +optional
 	LastDrill *DrillStatus `json:"lastDrill,omitempty"`
 
+	// LastFailure is the last verification or deletion that failed. It decides when the operator retries.
+	// +optional
+	LastFailure *AgentFailure `json:"lastFailure,omitempty"`
+
 	// Member that the snapshot was taken from.
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
@@ -282,4 +286,35 @@ type EtcdBackupStatus struct {
 	// StoredSize is the size of the backup in the store.
 	// +optional
 	StoredSize *resource.Quantity `json:"storedSize,omitempty"`
+}
+
+// AgentFailure is the record of a failed Job, which outlives that Job.
+type AgentFailure struct {
+	// Task is what the Job was to do.
+	// +kubebuilder:validation:Enum=Verify;Delete
+	// +required
+	Task string `json:"task"`
+
+	// Time is when the operator saw the failure.
+	// +required
+	Time metav1.Time `json:"time"`
+
+	// Message is the cause.
+	// +kubebuilder:validation:MaxLength=8192
+	// +optional
+	Message string `json:"message,omitempty"`
+
+	// Locked reports whether the store refused the deletion because of a retention policy or a legal hold.
+	// +optional
+	Locked bool `json:"locked,omitempty"`
+
+	// JobUID identifies the Job.
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	JobUID string `json:"jobUID,omitempty"`
+
+	// AgentHash identifies the settings of the Job's pod. The operator retries when they change.
+	// +kubebuilder:validation:MaxLength=128
+	// +optional
+	AgentHash string `json:"agentHash,omitempty"`
 }

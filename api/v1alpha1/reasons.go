@@ -620,6 +620,10 @@ const (
 	ReasonBackupOverdue = "BackupOverdue"
 	// Backups are stored, but none could be verified for eight days. The message has the cause.
 	ReasonBackupUnverified = "BackupUnverified"
+	// Backups are stored, but expired ones cannot be deleted, so the store grows. The message has the cause.
+	//
+	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
+	ReasonRetentionFailed = "RetentionFailed"
 	// `spec.backup.schedule` or `spec.backup.timeZone` is invalid. Correct it.
 	ReasonScheduleInvalid = "ScheduleInvalid"
 )

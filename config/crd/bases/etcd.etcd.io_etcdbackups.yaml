@@ -1249,6 +1249,41 @@ spec:
                     format: int64
                     type: integer
                 type: object
+              lastFailure:
+                description: LastFailure is the last verification or deletion that
+                  failed. It decides when the operator retries.
+                properties:
+                  agentHash:
+                    description: AgentHash identifies the settings of the Job's pod.
+                      The operator retries when they change.
+                    maxLength: 128
+                    type: string
+                  jobUID:
+                    description: JobUID identifies the Job.
+                    maxLength: 64
+                    type: string
+                  locked:
+                    description: Locked reports whether the store refused the deletion
+                      because of a retention policy or a legal hold.
+                    type: boolean
+                  message:
+                    description: Message is the cause.
+                    maxLength: 8192
+                    type: string
+                  task:
+                    description: Task is what the Job was to do.
+                    enum:
+                    - Verify
+                    - Delete
+                    type: string
+                  time:
+                    description: Time is when the operator saw the failure.
+                    format: date-time
+                    type: string
+                required:
+                - task
+                - time
+                type: object
               member:
                 description: Member that the snapshot was taken from.
                 maxLength: 63

@@ -88,6 +88,7 @@ func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
 	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(reconcile.FinalizerChanges())).
 		Owns(&batchv1.Job{}).
 		Watches(&v1alpha1.EtcdCluster{}, backupsOf(from), builder.WithPredicates(concernsBackups())).
+		Watches(&v1alpha1.EtcdBackup{}, ownersOfFailedJobs(from), builder.WithPredicates(succeeds())).
 		WatchesRawSource(&r.Reader.Summaries.changed).
 		Watches(&v1alpha1.EtcdRestore{}, handler.EnqueueRequestsFromMapFunc(backupOfFailedRestore)).
 		WatchesRawSource(&r.granted).
@@ -101,6 +102,16 @@ func concernsBackups() predicate.Predicate {
 		return foundWrongData(before, now) || changedAgents(before, now) || catalog.KeyUnusable(before) && !catalog.KeyUnusable(now)
 	})
 	p.CreateFunc, p.DeleteFunc = func(event.CreateEvent) bool { return false }, func(event.DeleteEvent) bool { return false }
+	return p
+}
+
+// succeeds passes only the updates in which a backup is stored or verified.
+func succeeds() predicate.Predicate {
+	p := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdBackup) bool {
+		return before.Status.Phase != now.Status.Phase && now.Status.CompletedAt != nil
+	})
+	p.CreateFunc = func(event.CreateEvent) bool { return false }
+	p.DeleteFunc = func(event.DeleteEvent) bool { return false }
 	return p
 }
 

@@ -86,7 +86,10 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 			observed.Agents[kind] = job
 		}
 	}
-	if observed.Agents[task.Verify].Outdated {
+	if err := r.observeFailures(ctx, &observed); err != nil {
+		return Observed{}, err
+	}
+	if observed.VerificationOutdated() {
 		if observed.OtherTrial, err = r.otherTrial(ctx, backup); err != nil {
 			return Observed{}, err
 		}

@@ -45,6 +45,7 @@ func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 	if _, err := markUsed(ctx, r.Client, r.Reader.Live, cluster, all, observed.Backups); err != nil {
 		return nil, err
 	}
+	r.addRefusals(&observed, first)
 	decision, err := schedule.Decide(observed)
 	result := about(first, backedUp(cluster, decision.Condition))
 	if err != nil {
@@ -58,7 +59,7 @@ func (r *RepeatReconciler) Plan(ctx context.Context, name client.ObjectKey) (*re
 		backup := ScheduledBackup(cluster, next.Name, next.Scheduled, true)
 		backup.Labels, backup.Spec = map[string]string{v1alpha1.LabelRepeats: first.Name}, *first.Spec.DeepCopy()
 		backup.Spec.Repeat = nil
-		result.Steps = append(result.Steps, r.Create(first, backup))
+		result.Steps = slices.Insert(result.Steps, 0, r.Create(first, backup))
 	}
 	cluster.Name = subject
 	metrics.Backups(cluster, all, metrics.Schedule{Next: decision.Next, Overdue: decision.Overdue})

@@ -50,7 +50,7 @@ func (r *ScheduleReconciler) Plan(ctx context.Context, name client.ObjectKey) (*
 	}
 	markOutdated(&observed, cluster, made, restores)
 	failed := r.markCorrected(ctx, &observed, cluster, made)
-	observed.Refused = r.Refused(cluster).CauseFor(reconcile.CreateStep)
+	r.addRefusals(&observed, cluster)
 	decision, err := schedule.Decide(observed)
 	result := backedUp(cluster, decision.Condition)
 	if err != nil {
@@ -128,13 +128,21 @@ func (r *ScheduleReconciler) create(cluster *v1alpha1.EtcdCluster, d schedule.De
 	}
 }
 
+// deleteStep is the name of the steps that delete expired backups.
+const deleteStep = "DeleteExpired"
+
+func (r *ScheduleReconciler) addRefusals(o *schedule.Observation, owner client.Object) {
+	o.Refused = r.Refused(owner).CauseFor(reconcile.CreateStep)
+	o.DeletionRefused = r.Refused(owner).CauseFor(deleteStep)
+}
+
 func (r *ScheduleReconciler) deletions(made []v1alpha1.EtcdBackup, d schedule.Decision) (steps []reconcile.Step) {
 	for i := range made {
 		if slices.Contains(d.Delete, made[i].Name) {
 			// The cache may not show yet that the user wants to keep it.
-			steps = append(steps, func(ctx context.Context) error {
+			steps = append(steps, reconcile.Named(deleteStep, func(ctx context.Context) error {
 				return r.Writer.DeleteUnchanged(ctx, "EtcdBackup", made[i].DeepCopy())
-			})
+			}))
 		}
 	}
 	return steps

@@ -73,6 +73,7 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 		Verified: verified.Status == reporting.True, VerificationFailed: verified.Status == reporting.False,
 		Kept: catalog.ExemptFromRetention(b), Deleting: !b.DeletionTimestamp.IsZero(),
 		Stuck:   recorded.Condition(v1alpha1.ConditionComplete).Reason == v1alpha1.ReasonDeletionFailed,
+		Locked:  ptr.Deref(recorded.LastFailure, v1alpha1.AgentFailure{}).Locked,
 		Trouble: recorded.Trouble(), AwaitsCluster: recorded.Phase == v1alpha1.BackupPhasePending,
 		Doubtful: verified.Reason == v1alpha1.ReasonMemberWasWrong, Missing: recorded.Missing(),
 	}

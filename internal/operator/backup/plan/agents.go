@@ -91,15 +91,6 @@ func (o Observation) limit() time.Duration {
 	return min(startLimit+state.SlowestTransfer(o.Size), longest)
 }
 
-// endAgents removes agents that are no longer needed. A failed Job stays, so that its logs can be read.
-func (o Observation) endAgents(d *Decision, kinds ...task.Kind) {
-	for _, kind := range kinds {
-		if o.Agents[kind].State() != reporting.JobFailed {
-			o.removeAgent(d, kind)
-		}
-	}
-}
-
 // removeAgent removes the Job of an agent. One that still runs on a lost node does no harm: if two agents take the
 // same backup, the first one counts.
 func (o Observation) removeAgent(d *Decision, kind task.Kind) {

@@ -218,7 +218,7 @@ func TestRefusedAgent_IsReportedOnceUntilItsJobExists(t *testing.T) {
 			if d := w.step(); !reflect.DeepEqual(d.Actions, []Action{AgentStep{reporting.StartJob, kind}}) {
 				t.Fatalf("%s: the actions are %+v", kind, d.Actions)
 			}
-			if ready := w.Recorded.Condition(v1alpha1.ConditionReady); ready.Message != refusal {
+			if ready := w.Recorded.Condition(v1alpha1.ConditionReady); !strings.HasPrefix(ready.Message, refusal) {
 				t.Errorf("%s: Ready is %+v", kind, ready)
 			}
 		}

@@ -8,12 +8,17 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
 var now = time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)
+
+// longestWait is when the reconciler requeues at the latest.
+const longestWait = 10 * time.Minute
 
 // world is a small Kubernetes around Decide: what is decided happens, and agents end as a test wants.
 type world struct {
@@ -37,7 +42,7 @@ func newWorld(change func(*Observation)) *world {
 // step decides once, and lets it happen.
 func (w *world) step() Decision {
 	d := Decide(w.Observation)
-	w.Now = w.Now.Add(max(d.RequeueAfter, time.Second))
+	w.Now = w.Now.Add(min(max(d.RequeueAfter, time.Second), longestWait))
 	for _, e := range d.Events {
 		w.events = append(w.events, e.Reason)
 	}
@@ -78,6 +83,7 @@ func (w *world) settle(t *testing.T) Decision {
 
 func (w *world) ends(kind task.Kind, agent reporting.Job) {
 	agent.Exists, agent.Ended, agent.EndedAt = true, true, w.Now
+	agent.UID = types.UID(fmt.Sprint(kind, w.started[kind]))
 	w.Agents[kind] = agent
 }
 
@@ -362,6 +368,7 @@ func TestADoubtfulBackup(t *testing.T) {
 		w.settle(t)
 		w.is(t, v1alpha1.BackupPhaseCompleted, reporting.True, c.verified)
 		w.Doubt = ""
+		w.Superseded = true // Until then, a failed Job waits to expire.
 		w.Generation++
 		if d := w.settle(t); w.Recorded.Condition(v1alpha1.ConditionVerified).Reason != c.reason || w.started[task.Verify] != 1 || d.RequeueAfter != 0 {
 			t.Errorf("%s: it is %+v, tried %d times", name, w.Recorded.Condition(v1alpha1.ConditionVerified), w.started[task.Verify])

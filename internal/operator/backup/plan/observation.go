@@ -68,6 +68,12 @@ type Observation struct {
 	ClusterProblem, StoreProblem reporting.Problem
 	Agents                       map[task.Kind]reporting.Job
 	Recorded                     Report
+	// Superseded reports that a later backup has succeeded where an agent of this one has failed.
+	Superseded bool
+	// FailureOutdated reports that the agent of the recorded failure would now get other settings.
+	FailureOutdated bool
+	// OtherDeletions counts the Jobs that are deleting other backups of the cluster.
+	OtherDeletions int
 	// Refused is the API server's error for the last attempt to start an agent.
 	Refused string
 }

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
@@ -49,44 +50,72 @@ func (o Observation) endWork(d *Decision) (working bool) {
 	return working
 }
 
-// removeData has an agent remove the data from the store.
+// concurrentRetries is how many deletions of a cluster's backups may run before a failed one has to wait. A store that
+// refuses deletions would otherwise cause failing pods for each expired backup.
+const concurrentRetries = 3
+
+// removeData has an agent delete the data from the store. A failure stays in the condition during the retries.
 func (o Observation) removeData(d *Decision) {
-	agent, advice := o.Agents[task.Delete], "; to keep the data in the store, set spec.deletionPolicy to Retain"+o.MovedStoreAdvice
-	say := func(p reporting.Problem) {
-		if p.Reason == v1alpha1.ReasonAgentRuns {
-			p.Reason = v1alpha1.ReasonDeleting
+	state := o.runDeletion(d)
+	advice := "; to keep the data in the store, set spec.deletionPolicy to Retain" + o.MovedStoreAdvice
+	if failure := d.Report.Failure(task.Delete); failure != nil && state.Reason != v1alpha1.ReasonDeletionFailed {
+		if state.Reason != v1alpha1.ReasonAgentBlocked {
+			state.Message = failure.Message
 		}
-		o.sayDeleting(d, p.Reason, p.Message)
+		if failure.Locked {
+			state.Message += "; the operator retries daily"
+		}
+		state.Reason = v1alpha1.ReasonDeletionFailed
 	}
-	switch agent.State() {
+	if state.Reason == v1alpha1.ReasonAgentRuns {
+		state.Reason = v1alpha1.ReasonDeleting
+	}
+	o.sayDeleting(d, state.Reason, strings.TrimSuffix(state.Message, advice)+advice)
+}
+
+// runDeletion takes the next step for the deletion's Job, and describes its state. A failed Job is recorded and
+// removed at once, because every expired backup may have one.
+func (o Observation) runDeletion(d *Decision) reporting.Problem {
+	job := o.Agents[task.Delete]
+	step := job.RunStep()
+	state := o.running(task.Delete, "Deleting the data from the store", job)
+	switch job.State() {
 	case reporting.JobMissing:
 		if !o.StoreProblem.IsZero() {
-			o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, o.StoreProblem.Message+advice)
-			return
+			return reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: o.StoreProblem.Message}
 		}
-		say(o.starting(v1alpha1.ConditionComplete, "Starting an agent to delete the data from the store"))
+		if o.retryWaits() {
+			return state
+		}
+		state = o.starting(v1alpha1.ConditionComplete, "Starting an agent to delete the data from the store")
 	case reporting.JobForeign:
-		o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, nameTaken(o.Name, task.Delete).Message+advice)
+		return reporting.Problem{Reason: v1alpha1.ReasonDeletionFailed, Message: nameTaken(o.Name, task.Delete).Message}
 	case reporting.JobBlocked, reporting.JobRunning:
-		doing := o.running(task.Delete, "Deleting the data from the store", agent)
-		doing.Message += advice
-		if agent.RunStep() != reporting.KeepJob {
-			doing.Reason, doing.Message = v1alpha1.ReasonDeleting, "Retrying the deletion of the data from the store"
+		if hopeless := o.hopeless(task.Delete, job); hopeless != "" {
+			o.recordFailure(d, task.Delete, hopeless)
+			state, step = reporting.Problem{}, job.RemoveStep()
 		}
-		say(doing)
 	case reporting.JobOnLostNode:
-		const message = "The agent's node is unreachable: starting another agent to delete the data"
-		o.sayDeleting(d, v1alpha1.ReasonDeleting, message)
+		state.Message = "The agent's node is unreachable: starting another agent to delete the data"
 	case reporting.JobFailed:
-		rest := min(max(agent.EndedAt.Sub(o.DeletingSince), firstRest), longestRest)
-		if agent.Retained {
-			rest, advice = retainedRest, "; the operator retries daily"+advice
-		}
-		o.sayDeleting(d, v1alpha1.ReasonDeletionFailed, agent.Message+advice)
-		if o.Now.Sub(agent.EndedAt) >= rest || agent.Outdated {
-			o.removeAgent(d, task.Delete)
-		}
+		o.recordFailure(d, task.Delete, job.Message)
+		state, step = reporting.Problem{}, job.RemoveStep()
 	case reporting.JobSucceeded: // The caller removes the finalizer.
 	}
-	d.step(agent.RunStep(), task.Delete)
+	d.step(step, task.Delete)
+	return state
+}
+
+// retryWaits reports whether a deletion has failed, and may not be retried yet.
+func (o Observation) retryWaits() bool {
+	failure := o.Recorded.Failure(task.Delete)
+	if failure == nil {
+		return false
+	}
+	rest := min(max(failure.Time.Sub(o.DeletingSince), firstRest), longestRest)
+	if failure.Locked {
+		rest = retainedRest
+	}
+	due := o.FailureOutdated || o.Now.Sub(failure.Time.Time).Abs() >= rest
+	return !due || o.OtherDeletions >= concurrentRetries
 }

@@ -26,6 +26,7 @@ func (o Observation) verify(d *Decision) {
 			d.requeueWithin(betweenTrials)
 		}
 	case o.skipTrial(d):
+		o.endAgents(d, task.Verify)
 	case o.Agents[task.Verify].Terminating:
 		o.awaitRemoval(d, task.Verify)
 	default:
@@ -67,15 +68,22 @@ func (o Observation) skipTrial(d *Decision) bool {
 // of agents.
 func (o Observation) isConcluded() bool {
 	before := o.Recorded.Condition(v1alpha1.ConditionVerified)
+	unchanged := o.Recorded.ObservedGeneration == o.Generation && (!o.VerificationOutdated() || o.awaitsTurn())
 	return before.Status == reporting.True || before.Reason == v1alpha1.ReasonContentDiffers || before.Reason == v1alpha1.ReasonMemberWasWrong ||
 		before.Reason == v1alpha1.ReasonDataMissing ||
-		before.Reason == v1alpha1.ReasonTrialFailed && o.Recorded.ObservedGeneration == o.Generation && (!o.Agents[task.Verify].Outdated || o.awaitsTurn())
+		(before.Reason == v1alpha1.ReasonTrialFailed && unchanged)
+}
+
+// VerificationOutdated reports whether the last verification had other settings than another one would get.
+func (o Observation) VerificationOutdated() bool {
+	return o.Agents[task.Verify].Outdated || (o.FailureOutdated && o.Recorded.Failure(task.Verify) != nil)
 }
 
 // awaitsTurn is whether a trial is repeated after another one of the cluster. The cluster's settings for agents change for all its backups at once, and
 // so does the image of agents when the operator is upgraded: many trials would fill the disks of the nodes, on which members may be, too.
 func (o Observation) awaitsTurn() bool {
-	return o.OtherTrial && o.Agents[task.Verify].Outdated && o.Recorded.Condition(v1alpha1.ConditionVerified).Reason == v1alpha1.ReasonTrialFailed
+	failed := o.Recorded.Condition(v1alpha1.ConditionVerified).Reason == v1alpha1.ReasonTrialFailed
+	return failed && o.OtherTrial && o.VerificationOutdated()
 }
 
 func (o Observation) conclude(d *Decision, status reporting.ConditionStatus, reason reporting.Reason, message string) {
@@ -89,6 +97,7 @@ func (o Observation) concludeTrial(d *Decision, agent reporting.Job) {
 	case !agent.Failed && agent.Trial != nil && agent.Trial.Took > 0:
 		took := agent.Trial.Took.Round(time.Millisecond)
 		d.Report.VerifiedAt, d.Report.VerificationTook = reporting.TimeTo(agent.EndedAt), &metav1.Duration{Duration: took}
+		d.Report.LastFailure = nil
 		compared := "revision, key count and hash"
 		if o.Recorded.CompletedAt != nil && o.Recorded.HashKV == 0 {
 			compared = "revision and key count"
@@ -99,6 +108,7 @@ func (o Observation) concludeTrial(d *Decision, agent reporting.Job) {
 		o.conclude(d, reporting.False, v1alpha1.ReasonContentDiffers, agent.Message)
 	case agent.Failed && o.Recorded.Condition(v1alpha1.ConditionVerified).Reason != v1alpha1.ReasonTrialFailed:
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, agent.Message)
+		o.recordFailure(d, task.Verify, agent.Message)
 	default:
 		// The spec has changed since, or what the agent found out is lost with its pod.
 		d.Report.Phase, d.RequeueAfter = v1alpha1.BackupPhaseVerifying, whileWaiting
@@ -112,6 +122,7 @@ func (o Observation) followVerification(d *Decision, agent reporting.Job) {
 	switch hopeless := o.hopeless(task.Verify, agent); {
 	case hopeless != "":
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonTrialFailed, hopeless)
+		o.recordFailure(d, task.Verify, hopeless)
 		o.removeAgent(d, task.Verify)
 	case agent.RunStep() != reporting.KeepJob:
 		d.step(agent.RunStep(), task.Verify)

@@ -56,14 +56,26 @@ func (o Observation) storedCondition(newestFirst []Backup) reporting.Condition {
 		unverified, since = newestFirst[:i], newestFirst[i].Made
 	}
 	i := slices.IndexFunc(unverified, func(b Backup) bool { return b.Complete && !b.Trouble.IsZero() })
-	switch {
+	switch retention := o.retentionFailure(); {
 	case i >= 0 && o.Spec.VerifyEvery > 0 && o.Now.Sub(since) > unverifiedDelay:
 		return say(reporting.True, v1alpha1.ReasonBackupUnverified,
 			"No backup has been verified for eight days; "+unverified[i].describeTrouble())
+	case retention != "":
+		return say(reporting.True, v1alpha1.ReasonRetentionFailed, "Expired backups cannot be deleted; "+retention)
 	case !latest.Trouble.IsZero():
 		return say(reporting.True, v1alpha1.ReasonBackupNotTried, latest.describeTrouble())
 	}
 	return say(reporting.True, v1alpha1.ReasonBackupStored, fmt.Sprintf("EtcdBackup %s is in the store", latest.Name))
+}
+
+// retentionFailure returns why the oldest expired backup cannot be deleted, or "". A lock of the store is intended.
+func (o Observation) retentionFailure() string {
+	for _, b := range slices.Backward(newestFirst(o.Backups)) {
+		if b.Stuck && !b.Locked {
+			return b.describeTrouble()
+		}
+	}
+	return o.DeletionRefused
 }
 
 // withOverdue reports a failure that has lasted for two runs. It keeps a refusal until the due backup exists.

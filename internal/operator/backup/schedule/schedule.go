@@ -48,6 +48,8 @@ type Backup struct {
 	Kept, Used bool
 	// Deleting is whether it is being deleted, and Stuck whether the operator could not remove its data, and tries that again later.
 	Deleting, Stuck bool
+	// Locked reports that it is stuck because the store has a retention policy or a legal hold.
+	Locked bool
 	// Cluster is the UID of the EtcdCluster that it was made of; empty as long as nothing was stored.
 	Cluster string
 	// Trouble is why it is not made, has failed, or was not tried out. It is empty while all goes well.
@@ -74,8 +76,8 @@ type Observation struct {
 	Downtime       Downtime
 	// Recorded is the condition that was last written.
 	Recorded reporting.Condition
-	// Refused is the API server's error for the last attempt to create a backup.
-	Refused string
+	// Refused and DeletionRefused are the API server's errors for the last attempts to create and to delete a backup.
+	Refused, DeletionRefused string
 }
 
 // Decision is what to do.
