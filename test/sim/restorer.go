@@ -193,6 +193,7 @@ func (r *Restore) observeJob(o *restoreplan.Observation, key restoreplan.AgentKe
 		return
 	}
 	agent := reporting.Job{Exists: true, Terminating: job.Leaving, Ended: job.Ended, Failed: job.Failed, Result: task.Result{Differs: job.Differs}}
+	agent.EndedAt = o.Now // No time passes in the model, so no failed Job expires.
 	if job.Of != r.Number {
 		// That of one that is gone goes, too.
 		agent = reporting.Job{Exists: true, Terminating: true}
