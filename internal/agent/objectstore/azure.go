@@ -86,7 +86,12 @@ func (a *Azure) doBlob(ctx context.Context, name string, request func(*blockblob
 // Put implements Store. The server makes the object visible when it gets the list of its blocks, under the condition that
 // the name is free. Blocks that are in no list cannot be removed; the server does so after a week.
 func (a *Azure) Put(ctx context.Context, name string, from io.Reader) error {
-	return a.failed("writing", name, putNew(ctx, a, name, from, func(from *content) error { return a.write(ctx, name, from) }))
+	stat := func() error {
+		_, err := a.properties(ctx, name)
+		return blobNotFound(err)
+	}
+	write := func(from *content) error { return a.write(ctx, name, from) }
+	return a.failed("writing", name, putNew(ctx, name, from, stat, write))
 }
 
 func (a *Azure) write(ctx context.Context, name string, from *content) error {
@@ -133,10 +138,13 @@ func (a *Azure) write(ctx context.Context, name string, from *content) error {
 		return nil
 	}
 	// The commit may have succeeded although its response was lost.
-	if stored, missing := a.properties(ctx, name); missing == nil && stored.Metadata["Upload"] != nil && *stored.Metadata["Upload"] == upload {
+	switch stored, missing := a.properties(ctx, name); {
+	case missing != nil:
+		return err
+	case stored.Metadata["Upload"] != nil && *stored.Metadata["Upload"] == upload:
 		return nil
 	}
-	return err
+	return because(ErrExists, err)
 }
 
 // Get implements Store.
@@ -152,7 +160,7 @@ func (a *Azure) Get(ctx context.Context, name string, offset int64) (io.ReadClos
 		})
 		return response.Body, response.ContentRange != nil, err
 	})
-	return body, a.failed("reading", name, err)
+	return body, a.failed("reading", name, blobNotFound(err))
 }
 
 // Stat implements Store.
@@ -162,7 +170,7 @@ func (a *Azure) Stat(ctx context.Context, name string) (Object, error) {
 	}
 	stored, err := a.properties(ctx, name)
 	if err != nil {
-		return Object{}, a.failed("looking for", name, err)
+		return Object{}, a.failed("looking for", name, blobNotFound(err))
 	}
 	object, err := azureObject(name, stored.ContentLength, stored.LastModified)
 	return object, a.failed("looking for", name, err)
@@ -242,8 +250,16 @@ func (a *Azure) Delete(ctx context.Context, name string) error {
 	if errors.As(err, &refused) && strings.HasPrefix(refused.code, "BlobImmutable") {
 		err = fmt.Errorf("%w; %s (%w)", ErrRetained, a.retained(ctx, name), refused)
 	}
-	if err = a.failed("deleting", name, err); errors.Is(err, ErrNotFound) {
+	if errors.Is(blobNotFound(err), ErrNotFound) {
 		return nil
+	}
+	return a.failed("deleting", name, err)
+}
+
+// blobNotFound turns the error for a missing blob into [ErrNotFound]. A missing container has another code.
+func blobNotFound(err error) error {
+	if refused, is := errors.AsType[*refusal](err); is && refused.code == "BlobNotFound" {
+		return because(ErrNotFound, err)
 	}
 	return err
 }
@@ -269,10 +285,7 @@ func (a *Azure) failed(doing, name string, err error) error {
 	var refused *refusal
 	if errors.As(err, &refused) {
 		switch {
-		case refused.code == "BlobAlreadyExists" || refused.code == "ConditionNotMet":
-			err = ErrExists
-		case refused.code == "BlobNotFound":
-			err = ErrNotFound
+		case errors.Is(err, ErrExists):
 		case refused.code == "BlobArchived" || refused.code == "BlobBeingRehydrated":
 			err = fmt.Errorf("%w (%w)", ErrCold, refused)
 		case denies(refused.status):

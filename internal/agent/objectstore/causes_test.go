@@ -45,11 +45,14 @@ func TestS3_ListsOnlyAfterARejectedHead(t *testing.T) {
 	for status, want := range map[int]struct {
 		requests int32
 		missing  bool
-	}{http.StatusNotFound: {1, true}, http.StatusForbidden: {2, true}, http.StatusBadRequest: {2, false}} {
+	}{http.StatusNotFound: {2, true}, http.StatusForbidden: {3, true}, http.StatusBadRequest: {2, false}} {
 		var requests atomic.Int32
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if requests.Add(1); r.Method == http.MethodHead {
+			if requests.Add(1); !r.URL.Query().Has("list-type") {
 				w.WriteHeader(status)
+				code := map[int]string{400: "InvalidRequest", 403: "AccessDenied", 404: "NoSuchKey"}[status]
+				_, _ = fmt.Fprintf(w, "<Error><Code>%s</Code></Error>", code) // HEAD drops it.
+				return
 			}
 			_, _ = io.WriteString(w, "<ListBucketResult></ListBucketResult>")
 		}))
@@ -73,7 +76,6 @@ func TestGCS_StaysInAManagedFolder(t *testing.T) {
 		_, _ = io.WriteString(w, "{}")
 	}))
 	t.Cleanup(server.Close)
-	// Each write starts with this request.
 	if _, err := newGCS(t, task.GCS{Endpoint: server.URL}, nil).Stat(t.Context(), "shop/a"); !errors.Is(err, objectstore.ErrNotFound) {
 		t.Errorf("got %v, want %v", err, objectstore.ErrNotFound)
 	}

@@ -46,3 +46,13 @@ func (s *S3) Address(ctx context.Context, name string) (*url.URL, error) {
 	}
 	return s.core.PresignedGetObject(ctx, s.options.Bucket, s.key(name), time.Hour, nil)
 }
+
+// WithoutPauses retries a request as few times as possible, and at once. A test that calls it must not be parallel.
+func WithoutPauses(t testing.TB) {
+	t.Helper()
+	before := limits
+	t.Cleanup(func() { limits = before })
+	limits.firstPause = 2 * time.Nanosecond
+	limits.persistence = 0
+	limits.cleanup = 10 * time.Second
+}

@@ -10,7 +10,6 @@ import (
 	"net/url"
 	"path"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"google.golang.org/api/googleapi"
@@ -25,8 +24,6 @@ type GCS struct {
 	transport *gcsTransport
 	objects   *storage.ObjectsService
 	options   task.GCS
-	// found is whether the bucket is known to be there.
-	found atomic.Bool
 }
 
 // NewGCS prepares access to a bucket. Nothing is asked of the server yet.
@@ -118,7 +115,15 @@ func (g *GCS) key(name string) string { return path.Join(g.options.Prefix, name)
 // Put implements Store. The server makes the object visible when the upload is finished, under the condition that the name
 // is free. An upload that failed is canceled.
 func (g *GCS) Put(ctx context.Context, name string, from io.Reader) error {
-	return g.failed("writing", name, putNew(ctx, g, name, from, func(from *content) error { return g.write(ctx, name, from) }))
+	stat := func() error {
+		_, err := g.uploadID(ctx, name)
+		if hasStatus(err, http.StatusNotFound) {
+			return ErrNotFound // If it is the bucket that is missing, the upload fails.
+		}
+		return err
+	}
+	write := func(from *content) error { return g.write(ctx, name, from) }
+	return g.failed("writing", name, putNew(ctx, name, from, stat, write))
 }
 
 // Get implements Store.
@@ -181,7 +186,7 @@ func (g *GCS) Walk(ctx context.Context, prefix, from string, visit func(Object) 
 		page, err := gcsCall(ctx, g, call.Do)
 		if err != nil {
 			// A bucket that is not there is no empty list.
-			return fmt.Errorf("listing %q in %s: %w", prefix, g, err)
+			return g.failed("listing", prefix, err)
 		}
 		for _, item := range page.Items {
 			object, err := gcsObject(strings.TrimPrefix(item.Name, root), item)
@@ -217,15 +222,12 @@ func (g *GCS) notFound(ctx context.Context, name string, err error) error {
 	if !hasStatus(err, http.StatusNotFound) {
 		return err
 	}
-	if !g.found.Load() {
-		// A role on a managed folder allows only listings whose prefix is in that folder.
-		list := g.objects.List(g.options.Bucket).Prefix(g.key(name)).MaxResults(1).Fields("kind").Context(ctx)
-		if _, missing := gcsCall(ctx, g, list.Do); missing != nil {
-			return missing
-		}
-		g.found.Store(true)
+	// A role on a managed folder allows only listings whose prefix is in that folder.
+	list := g.objects.List(g.options.Bucket).Prefix(g.key(name)).MaxResults(1).Fields("kind").Context(ctx)
+	if _, missing := gcsCall(ctx, g, list.Do); missing != nil {
+		return missing
 	}
-	return fmt.Errorf("%w (%w)", ErrNotFound, err)
+	return because(ErrNotFound, err)
 }
 
 func (g *GCS) failed(doing, name string, err error) error {
@@ -235,8 +237,6 @@ func (g *GCS) failed(doing, name string, err error) error {
 	var refused *refusal
 	if errors.As(err, &refused) {
 		switch {
-		case refused.status == http.StatusPreconditionFailed:
-			err = ErrExists
 		case refused.code == "retentionPolicyNotMet" || refused.code == "objectUnderActiveHold":
 			err = fmt.Errorf("%w (%w)", ErrRetained, refused)
 		case denies(refused.status):

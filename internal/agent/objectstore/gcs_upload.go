@@ -32,14 +32,26 @@ func (g *GCS) write(ctx context.Context, name string, from *content) error {
 	if _, err = call.Do(); err == nil {
 		return nil
 	}
+	err = withoutURL(err)
 	if hasStatus(err, http.StatusPreconditionFailed) {
-		// An earlier attempt may have succeeded although its response was lost.
-		stored, missing := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, object.Name).Fields("metadata").Context(ctx).Do)
-		if missing == nil && stored.Metadata["upload"] == id {
-			return nil
+		switch stored, missing := g.uploadID(ctx, name); {
+		case missing != nil: // A policy or a setting of the bucket has refused the upload.
+		case stored == id:
+			return nil // An earlier attempt has succeeded, but its response was lost.
+		default:
+			err = because(ErrExists, err)
 		}
 	}
-	return upload.cancel(ctx, withoutURL(err))
+	return upload.cancel(ctx, err)
+}
+
+// uploadID returns the ID of the upload that has created an object.
+func (g *GCS) uploadID(ctx context.Context, name string) (string, error) {
+	stored, err := gcsCall(ctx, g, g.objects.Get(g.options.Bucket, g.key(name)).Fields("metadata").Context(ctx).Do)
+	if err != nil {
+		return "", err
+	}
+	return stored.Metadata["upload"], nil
 }
 
 // gcsUpload is the transport of one upload. It retries each request like those of other stores, and records the

@@ -111,7 +111,9 @@ func (s *S3) Put(ctx context.Context, name string, from io.Reader) error {
 	if err := s.checkEndpoint(ctx, name); err != nil {
 		return s.failed("writing", name, err)
 	}
-	return s.failed("writing", name, putNew(ctx, beforeUpload{s}, name, from, func(from *content) error { return s.write(ctx, name, from) }))
+	stat := func() error { return s.statBeforeUpload(ctx, name) }
+	write := func(from *content) error { return s.write(ctx, name, from) }
+	return s.failed("writing", name, putNew(ctx, name, from, stat, write))
 }
 
 // Get implements Store.
@@ -153,9 +155,9 @@ func (s *S3) Stat(ctx context.Context, name string) (Object, error) {
 	if err := s.checkEndpointToRead(ctx, name); err != nil {
 		return Object{}, s.failed("looking for", name, err)
 	}
-	info, err := s.head(ctx, name)
+	info, err := s.stat(ctx, name, func(string) bool { return false })
 	if err != nil {
-		return Object{}, s.failed("looking for", name, s.unlessMissing(ctx, name, err))
+		return Object{}, s.failed("looking for", name, err)
 	}
 	return Object{Name: name, Size: info.Size, Modified: info.LastModified}, nil
 }
@@ -239,10 +241,13 @@ func (s *S3) Delete(ctx context.Context, name string) error {
 			err = fmt.Errorf("%w; %s (%w)", ErrRetained, lock, err)
 		}
 	}
-	if err = s.failed("deleting", name, err); errors.Is(err, ErrNotFound) {
-		return nil
+	if minio.ToErrorResponse(err).StatusCode == http.StatusNotFound {
+		// Amazon confirms the deletion of a missing object, but some servers do not.
+		if _, missing := s.Stat(ctx, name); errors.Is(missing, ErrNotFound) {
+			return nil
+		}
 	}
-	return err
+	return s.failed("deleting", name, err)
 }
 
 // lock tells what object lock says about an object, if it says something.
@@ -254,7 +259,9 @@ func (s *S3) lock(ctx context.Context, name string) string {
 	if info.Metadata.Get("X-Amz-Object-Lock-Legal-Hold") == "ON" {
 		return "there is a legal hold on it"
 	}
-	if until, err := time.Parse(time.RFC3339, info.Metadata.Get("X-Amz-Object-Lock-Retain-Until-Date")); err == nil {
+	// An object keeps this header after its retention has ended.
+	until, err := time.Parse(time.RFC3339, info.Metadata.Get("X-Amz-Object-Lock-Retain-Until-Date"))
+	if err == nil && until.After(time.Now()) {
 		return "it is kept until " + human.Time(until)
 	}
 	return ""

@@ -23,11 +23,10 @@ func (s *S3) failed(doing, name string, err error) error {
 	switch {
 	case errors.As(err, new(endpointError)):
 		return err // It is the same for every object, and must not be truncated in a status message.
-	case errors.Is(err, ErrRetained):
-	case answer.Code == minio.NoSuchKey:
-		err = ErrNotFound
-	case answer.Code == minio.PreconditionFailed:
-		err = ErrExists
+	case errors.Is(err, ErrRetained), errors.Is(err, ErrExists), errors.Is(err, ErrNotFound):
+	case isBare404(answer):
+		// The library has made up the message that the key does not exist.
+		err = errors.New("the server returned 404 Not Found without an S3 error: check s3.endpoint and any proxy")
 	case answer.Region != "" && answer.Region != s.options.Region && answer.StatusCode <= http.StatusBadRequest:
 		err = fmt.Errorf("the bucket is in region %s, but the store's region is %s: correct the region (%w)", answer.Region, s.options.Region, err)
 	case answer.Code == minio.InvalidObjectState:

@@ -1,48 +1,69 @@
 package objectstore
 
 import (
-	"cmp"
 	"context"
-	"errors"
+	"io"
 	"slices"
-	"strings"
 
 	"github.com/minio/minio-go/v7"
 )
 
-// unlessMissing replaces a denial with [ErrNotFound] if a listing shows that the object does not exist. Ceph answers 403 for
-// a missing object if the policy limits listings to a prefix.
-//
-// A response to HEAD has no body, so it has only a status. If the listing is rejected with the same status, its body has the cause.
+// unlessMissing turns the error of a read into [ErrNotFound] if the server reports that the object does not exist, or
+// if a listing shows that after a denial. Ceph answers 403 for a missing object if the policy limits listings to a
+// prefix.
 func (s *S3) unlessMissing(ctx context.Context, name string, err error) error {
-	response := minio.ToErrorResponse(err)
-	denied := response.Code == minio.AccessDenied
-	// Without a body, the library uses the status line as the code.
-	if !denied && !strings.HasPrefix(response.Code, "400") {
+	code := minio.ToErrorResponse(err).Code
+	if code == minio.NoSuchKey && !isBare404(err) {
+		return because(ErrNotFound, err)
+	}
+	if code != minio.AccessDenied {
 		return err
 	}
 	objects, errList := s.List(ctx, name)
-	if cause, ok := errors.AsType[minio.ErrorResponse](errList); ok && cause.StatusCode == response.StatusCode && cause.Code != response.Code {
-		cause.Region = cmp.Or(cause.Region, response.Region)
-		return cause
-	}
-	if !denied || errList != nil || slices.ContainsFunc(objects, func(o Object) bool { return o.Name == name }) {
+	if errList != nil || slices.ContainsFunc(objects, func(o Object) bool { return o.Name == name }) {
 		return err
 	}
 	s.deniesMissing.Store(true)
 	return ErrNotFound
 }
 
-// beforeUpload saves that listing, which costs as much as an upload, once the server is known to deny missing objects.
-// The upload itself is conditional, and fails if access is really denied.
-type beforeUpload struct{ *S3 }
+// isBare404 reports whether a request for an object got a 404 without an S3 error in its body. The library takes that
+// for NoSuchKey, but a proxy without a route responds in the same way, and so does a missing bucket to HEAD.
+func isBare404(err error) bool {
+	response := minio.ToErrorResponse(err)
+	return response.Code == minio.NoSuchKey && response.XMLName.Local == ""
+}
 
-// Stat implements Store.
-func (b beforeUpload) Stat(ctx context.Context, name string) (Object, error) {
-	if b.deniesMissing.Load() && checkName(name) == nil {
-		if _, err := b.head(ctx, name); minio.ToErrorResponse(err).Code == minio.AccessDenied {
-			return Object{}, ErrNotFound
+// stat requests the metadata of an object. A response to HEAD has no body, so it repeats a rejected request with GET to
+// get the cause. It saves that request if isMissing accepts the code that the library derives from the status.
+func (s *S3) stat(ctx context.Context, name string, isMissing func(code string) bool) (minio.ObjectInfo, error) {
+	var info minio.ObjectInfo
+	missing := false
+	err := s.server.do(ctx, func() (err error) {
+		info, err = s.core.StatObject(ctx, s.options.Bucket, s.key(name), minio.StatObjectOptions{})
+		code := minio.ToErrorResponse(err).Code
+		missing = isMissing(code)
+		if code == "" || missing {
+			return err
 		}
+		var body io.ReadCloser
+		body, info, _, err = s.core.GetObject(ctx, s.options.Bucket, s.key(name), minio.GetObjectOptions{})
+		if err == nil {
+			_ = body.Close()
+		}
+		return err
+	})
+	if missing {
+		return info, ErrNotFound
 	}
-	return b.S3.Stat(ctx, name)
+	return info, s.unlessMissing(ctx, name, err)
+}
+
+// statBeforeUpload saves the requests that confirm a missing object, which can cost as much as an upload. The upload
+// itself is conditional, and fails if the bucket is missing or access is really denied.
+func (s *S3) statBeforeUpload(ctx context.Context, name string) error {
+	_, err := s.stat(ctx, name, func(code string) bool {
+		return code == minio.NoSuchKey || (code == minio.AccessDenied && s.deniesMissing.Load())
+	})
+	return err
 }

@@ -87,7 +87,7 @@ func (s *S3) finish(ctx context.Context, name, mark string, options minio.PutObj
 			}
 			s.lacksConditions.Store(true)
 		}
-		switch _, err := s.Stat(ctx, name); {
+		switch err := s.statBeforeUpload(ctx, name); {
 		case err == nil:
 			return ErrExists
 		case !errors.Is(err, ErrNotFound):
@@ -99,10 +99,13 @@ func (s *S3) finish(ctx context.Context, name, mark string, options minio.PutObj
 		return nil
 	}
 	// It may have been done although the answer was lost.
-	if info, missing := s.head(ctx, name); missing == nil && info.UserMetadata[markOfUpload] == mark {
+	switch info, missing := s.head(ctx, name); {
+	case missing != nil:
+		return err
+	case info.UserMetadata[markOfUpload] == mark:
 		return nil
 	}
-	return err
+	return because(ErrExists, err)
 }
 
 func (s *S3) putObject(ctx context.Context, key string, content []byte, options minio.PutObjectOptions) error {

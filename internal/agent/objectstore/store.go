@@ -20,9 +20,11 @@ import (
 )
 
 var (
-	// ErrExists is returned for writing to a name that is taken.
+	// ErrExists is returned only by Put, and only after it has found an object with that name. An error code does not
+	// prove that: Google responds with 412 to an upload that a policy forbids, too.
 	ErrExists = errors.New("the object already exists")
-	// ErrNotFound is returned for reading what is not there.
+	// ErrNotFound is returned only by Get and Stat, if the store works and has no such object. A missing bucket, or
+	// the 404 of a proxy, is another error.
 	ErrNotFound = errors.New("object not found")
 	// ErrCold is returned for reading what the store has put away.
 	ErrCold = errors.New("the object is in an archive storage class and cannot be read: restore it in the store, and remove the lifecycle rule that moves backups")
@@ -179,10 +181,13 @@ func fill(from io.Reader, buffer []byte) (int, error) {
 	}
 }
 
-// putNew writes an object if Stat finds its name valid and unused. That avoids a needless upload, and not all servers
-// support the condition at the end of one.
-func putNew(ctx context.Context, s Store, name string, from io.Reader, write func(*content) error) error {
-	switch _, err := s.Stat(ctx, name); {
+// putNew writes an object if its name is valid and stat finds it unused. That avoids a needless upload, and not all
+// servers support the condition at the end of one.
+func putNew(ctx context.Context, name string, from io.Reader, stat func() error, write func(*content) error) error {
+	if err := checkName(name); err != nil {
+		return err
+	}
+	switch err := stat(); {
 	case err == nil:
 		return ErrExists
 	case !errors.Is(err, ErrNotFound):
@@ -190,6 +195,14 @@ func putNew(ctx context.Context, s Store, name string, from io.Reader, write fun
 	}
 	source := &content{ctx: ctx, from: from}
 	return source.failure(write(source))
+}
+
+// because adds the store's own error to one of the errors of this package.
+func because(kind, cause error) error {
+	if errors.Is(cause, kind) {
+		return cause
+	}
+	return fmt.Errorf("%w (%w)", kind, cause)
 }
 
 // readFrom downloads an object from an offset. download reports whether the response is a byte range.

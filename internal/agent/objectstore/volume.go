@@ -42,7 +42,7 @@ func (v *Volume) Put(ctx context.Context, name string, from io.Reader) error {
 		return err
 	}
 	path := v.path(name)
-	if _, err := os.Lstat(path); err == nil {
+	if isFile(path) {
 		return v.failed("writing", name, ErrExists)
 	}
 	if err := v.makeFolder(filepath.Dir(path)); err != nil {
@@ -83,11 +83,25 @@ func giveName(file, path string) error {
 			return os.Rename(file, path)
 		}
 		if err == nil {
-			return ErrExists
+			err = &fs.PathError{Op: "rename", Path: path, Err: syscall.EEXIST}
 		}
 	}
-	if errors.Is(err, fs.ErrExist) {
-		return ErrExists
+	if errors.Is(err, fs.ErrExist) && isFile(path) {
+		return because(ErrExists, err)
+	}
+	return err
+}
+
+// isFile reports whether a path has an object. A directory or a broken symbolic link takes the name, but is none.
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// fileNotFound turns the error for a missing file into [ErrNotFound].
+func fileNotFound(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return because(ErrNotFound, err)
 	}
 	return err
 }
@@ -131,7 +145,7 @@ func (v *Volume) Get(_ context.Context, name string, offset int64) (io.ReadClose
 	}
 	file, err := os.Open(v.path(name))
 	if err != nil {
-		return nil, v.failed("reading", name, err)
+		return nil, v.failed("reading", name, fileNotFound(err))
 	}
 	if _, err := file.Seek(offset, io.SeekStart); err != nil {
 		_ = file.Close()
@@ -150,7 +164,7 @@ func (v *Volume) Stat(_ context.Context, name string) (Object, error) {
 		err = ErrNotFound
 	}
 	if err != nil {
-		return Object{}, v.failed("looking for", name, err)
+		return Object{}, v.failed("looking for", name, fileNotFound(err))
 	}
 	return Object{Name: name, Size: info.Size(), Modified: info.ModTime()}, nil
 }
@@ -197,10 +211,7 @@ func (v *Volume) failed(doing, name string, err error) error {
 	if err == nil {
 		return nil
 	}
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		err = ErrNotFound
-	case errors.Is(err, fs.ErrPermission):
+	if errors.Is(err, fs.ErrPermission) {
 		err = fmt.Errorf("%w: give the agent's user %d or group %d read and write access", err, os.Getuid(), os.Getgid())
 	}
 	return fmt.Errorf("%s %q in %s: %w", doing, name, v, err)

@@ -100,7 +100,7 @@ func TestVolumeThatIsNotMounted(t *testing.T) {
 	if err := os.Remove(filepath.Join(folder, "lost")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := lost.List(t.Context(), ""); !errors.Is(err, objectstore.ErrNotFound) {
+	if _, err := lost.List(t.Context(), ""); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a volume that went away: %v", err)
 	}
 }

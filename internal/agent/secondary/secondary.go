@@ -91,6 +91,8 @@ func (c *Copier) copyObject(ctx context.Context, both *union, object objectstore
 			for _, store := range []objectstore.Store{c.Secondary, c.Primary} {
 				if _, err := store.Stat(ctx, object.Name); err == nil {
 					return fmt.Errorf("the backup %s cannot be restored: %w; take a new backup, and delete %q from %s", name, errSnapshotLost, object.Name, store)
+				} else if !errors.Is(err, objectstore.ErrNotFound) {
+					return err
 				}
 			}
 		}
@@ -108,11 +110,8 @@ func (c *Copier) transfer(ctx context.Context, name string, size int64, checksum
 	}
 	defer body.Close()
 	err = c.Secondary.Put(ctx, name, &verified{from: body, size: size, checksum: checksum, sum: sha256.New()})
-	switch {
-	case errors.Is(err, objectstore.ErrExists):
+	if errors.Is(err, objectstore.ErrExists) {
 		return nil
-	case errors.Is(err, objectstore.ErrNotFound): // A missing bucket must not look like a deleted object.
-		return errors.New(err.Error())
 	}
 	return err
 }

@@ -50,8 +50,13 @@ func ListComplete(ctx context.Context, s objectstore.Store, prefix string) ([]Li
 			continue
 		}
 		// It may have been stored during the listing.
-		if _, err := s.Stat(ctx, b.Manifest.Stored.Object); errors.Is(err, objectstore.ErrNotFound) {
+		switch _, err := s.Stat(ctx, b.Manifest.Stored.Object); {
+		case errors.Is(err, objectstore.ErrNotFound):
 			all[i].Err = fmt.Errorf("its snapshot %q is missing from the store", b.Manifest.Stored.Object)
+		case isOfOne(err):
+			all[i].Err = err
+		case err != nil:
+			return nil, err
 		}
 	}
 	return all, err
