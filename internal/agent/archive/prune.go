@@ -58,7 +58,8 @@ func Prune(ctx context.Context, s objectstore.Store, c snapshot.Cluster, keepFro
 			return out, err
 		}
 	}
-	return out, nil
+	err = out.pruneSpecs(ctx, s, c, keepFrom)
+	return out, err
 }
 
 // prune deletes what a history has that is not needed from a base on; without one it is all.

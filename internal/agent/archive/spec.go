@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -49,4 +50,43 @@ func LastSpec(ctx context.Context, s objectstore.Store, c snapshot.Cluster) (jso
 		}
 	}
 	return nil, time.Time{}, ctx.Err()
+}
+
+// pruneSpecs deletes the specs that a later one had replaced before keepFrom. The one that [LastSpec] returns is kept.
+func (p *Pruned) pruneSpecs(ctx context.Context, s objectstore.Store, c snapshot.Cluster, keepFrom time.Time) error {
+	objects, err := s.List(ctx, path.Join(root(c), specsName)+"/")
+	if err != nil {
+		return fmt.Errorf("listing the stored specs of the cluster: %w", err)
+	}
+	var names []string
+	replaced := 0
+	for _, object := range objects {
+		saved, err := time.Parse(moment, path.Base(object.Name))
+		if err != nil {
+			continue
+		}
+		if saved.Before(keepFrom) && object.Modified.Before(keepFrom) {
+			replaced = len(names)
+		}
+		names = append(names, object.Name)
+	}
+	if replaced == 0 {
+		return nil
+	}
+	_, last, err := LastSpec(ctx, s, c)
+	if err != nil {
+		return err
+	}
+	for _, name := range names[:replaced] {
+		if path.Base(name) >= last.Format(moment) {
+			break // The later ones are damaged or unreadable.
+		}
+		switch err := s.Delete(ctx, name); {
+		case errors.Is(err, objectstore.ErrRetained):
+			p.Retained++
+		case err != nil:
+			return err
+		}
+	}
+	return nil
 }

@@ -45,10 +45,8 @@ func (v *Volume) Put(ctx context.Context, name string, from io.Reader) error {
 	if isFile(path) {
 		return v.failed("writing", name, ErrExists)
 	}
-	if err := v.makeFolder(filepath.Dir(path)); err != nil {
-		return v.failed("writing", name, err)
-	}
-	file, err := os.CreateTemp(filepath.Dir(path), partial+"*")
+	defer v.removeEmpty(filepath.Dir(path)) // After a failure.
+	file, err := v.createPartial(filepath.Dir(path))
 	if err != nil {
 		return v.failed("writing", name, err)
 	}
@@ -69,6 +67,32 @@ func (v *Volume) Put(ctx context.Context, name string, from io.Reader) error {
 		err = syncFolder(filepath.Dir(path))
 	}
 	return v.failed("writing", name, err)
+}
+
+// createPartial creates the file for an upload, and its directory. A concurrent deletion may remove that directory
+// for as long as it is empty, and then it is created again.
+func (v *Volume) createPartial(directory string) (file *os.File, err error) {
+	const attempts = 100
+	for range attempts {
+		if err = v.makeFolder(directory); err == nil {
+			file, err = os.CreateTemp(directory, partial+"*")
+		}
+		// ESTALE is the error of NFS for a directory that another client has removed.
+		if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ESTALE) {
+			break
+		}
+	}
+	return file, err
+}
+
+// removeEmpty removes a directory and its parents in the store, as far as they are empty. Unlike os.Remove, rmdir
+// leaves files and symbolic links alone. A directory that remains does no harm, so errors are ignored.
+func (v *Volume) removeEmpty(directory string) {
+	for ; directory != v.folder; directory = filepath.Dir(directory) {
+		if err := syscall.Rmdir(directory); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return
+		}
+	}
 }
 
 // link is os.Link, but for tests.
@@ -128,6 +152,9 @@ func (v *Volume) makeFolder(folder string) error {
 // syncFolder brings the names in a folder to the disk. Some network file systems do so by themselves, and refuse to be told.
 func syncFolder(folder string) error {
 	handle, err := os.Open(folder)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil // A concurrent deletion has removed it.
+	}
 	if err != nil {
 		return err
 	}
@@ -171,32 +198,39 @@ func (v *Volume) Stat(_ context.Context, name string) (Object, error) {
 
 // List implements Store.
 func (v *Volume) List(ctx context.Context, prefix string) ([]Object, error) {
-	return v.files(ctx, prefix, false)
+	found, err := v.walk(ctx, prefix, false)
+	return found.files, err
 }
 
 // RemovePartial implements Tidier. A writer that lives finds out when it gives the file its name, and fails.
+// It also removes empty directories, which a killed agent may leave.
 func (v *Volume) RemovePartial(ctx context.Context, prefix string, before time.Time) (removed int, err error) {
-	all, err := v.files(ctx, prefix, true)
+	found, err := v.walk(ctx, prefix, true)
 	if err != nil {
 		return 0, err
 	}
-	for _, file := range all {
+	for directory := range found.empty {
+		v.removeEmpty(v.path(directory))
+	}
+	for _, file := range found.files {
 		if !file.Modified.Before(before) {
 			continue
 		}
 		if err := os.Remove(v.path(file.Name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return removed, v.failed("removing", file.Name, err)
 		}
+		v.removeEmpty(filepath.Dir(v.path(file.Name)))
 		removed++
 	}
 	return removed, nil
 }
 
-// Delete implements Store. Folders stay: another writer may be about to use them.
+// Delete implements Store. It also removes the directories that become empty.
 func (v *Volume) Delete(_ context.Context, name string) error {
 	if err := checkName(name); err != nil {
 		return err
 	}
+	defer v.removeEmpty(filepath.Dir(v.path(name)))
 	err := os.Remove(v.path(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -32,18 +32,20 @@ type volumeWalk struct {
 
 	files   []Object
 	skipped []string
+	// empty has the directories without any entry.
+	empty map[string]bool
 }
 
-// files reads only the directories that can contain names with the prefix.
-func (v *Volume) files(ctx context.Context, prefix string, unfinished bool) ([]Object, error) {
+// walk reads only the directories that can contain names with the prefix.
+func (v *Volume) walk(ctx context.Context, prefix string, unfinished bool) (volumeWalk, error) {
 	if _, err := os.Stat(v.folder); err != nil {
-		return nil, v.failed("listing", prefix, err)
+		return volumeWalk{}, v.failed("listing", prefix, err)
 	}
 	start := path.Dir(prefix)
 	if start != "." && checkName(start) != nil {
-		return nil, nil //nolint:nilerr // No object has such a name.
+		return volumeWalk{}, nil //nolint:nilerr // No object has such a name.
 	}
-	w := volumeWalk{root: v.folder, prefix: prefix, unfinished: unfinished}
+	w := volumeWalk{root: v.folder, prefix: prefix, unfinished: unfinished, empty: map[string]bool{start: true}}
 	err := filepath.WalkDir(v.path(start), func(file string, entry fs.DirEntry, err error) error {
 		name := filepath.ToSlash(strings.TrimPrefix(file, w.root+string(filepath.Separator)))
 		switch {
@@ -59,19 +61,23 @@ func (v *Volume) files(ctx context.Context, prefix string, unfinished bool) ([]O
 		return cmp.Or(ctx.Err(), w.visit(name, entry))
 	})
 	if err != nil {
-		return nil, v.failed("listing", prefix, err)
+		return volumeWalk{}, v.failed("listing", prefix, err)
 	}
 	slices.SortFunc(w.files, func(a, b Object) int { return cmp.Compare(a.Name, b.Name) })
 	if len(w.skipped) > 0 {
-		return w.files, &SkippedError{Directories: w.skipped}
+		return w, &SkippedError{Directories: w.skipped}
 	}
-	return w.files, nil
+	return w, nil
 }
 
 func (w *volumeWalk) visit(name string, entry fs.DirEntry) error {
 	matches := strings.HasPrefix(name, w.prefix)
-	if entry.IsDir() && (!matches || isSystemDirectory(entry.Name())) {
-		return fs.SkipDir
+	delete(w.empty, path.Dir(name))
+	if entry.IsDir() {
+		if !matches || isSystemDirectory(entry.Name()) {
+			return fs.SkipDir
+		}
+		w.empty[name] = true
 	}
 	if !matches || !entry.Type().IsRegular() || strings.HasPrefix(entry.Name(), partial) != w.unfinished {
 		return nil
