@@ -55,7 +55,8 @@ type Agent struct {
 // Do carries out a task.
 func (a Agent) Do(ctx context.Context, t task.Task) (task.Result, error) {
 	done, err := survive(t.Kind, func() (task.Result, error) { return a.do(ctx, t) })
-	if errors.Is(err, objectstore.ErrDenied) && t.Store.Login != "" && !errors.As(err, new(fieldError)) {
+	rejected := errors.Is(err, objectstore.ErrDenied) && !errors.Is(err, objectstore.ErrNoCredentials)
+	if rejected && t.Store.Login != "" && !errors.As(err, new(fieldError)) {
 		err = fmt.Errorf("the store rejected %s: %w", t.Store.Login, err)
 	}
 	return done, err

@@ -83,13 +83,20 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 		return &FinalError{Err: err}
 	}
 	r.metrics = newArchiverMetrics(t, r.follow.Status)
-	r.metrics.answers = map[string]http.HandlerFunc{task.ArchivedPath: r.gaps.answer(r.follow.Status)}
+	r.metrics.answers = map[string]http.HandlerFunc{task.ArchivedPath: r.gaps.answer(r.status)}
 	stop, err := r.metrics.serve(ctx, a.Listen, r.metrics.ready)
 	if err != nil {
 		return err
 	}
 	defer stop()
 	return r.run(ctx, mounted)
+}
+
+// status returns the archiver's status, with the remedy for its error.
+func (r archiver) status() archive.Status {
+	status := r.follow.Status()
+	status.Err = withRestartAdvice(status.Err, r.task.Cluster.Namespace, r.task.Store.Credentials)
+	return status
 }
 
 // run follows the cluster, looks after the store and around, and returns when all of that has ended.

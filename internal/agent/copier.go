@@ -82,7 +82,8 @@ func copyLoop(ctx context.Context, copier *secondary.Copier, interval time.Durat
 			return
 		}
 		if report(err); err != nil {
-			next.Problem = errtext.Line(err)
+			failed, _ := errors.AsType[fieldError](err)
+			next.Problem = errtext.Line(withRestartAdvice(err, copier.Cluster.Namespace, failed.hasSecret))
 		}
 		progress.Store(&next)
 	}, interval)

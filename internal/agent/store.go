@@ -5,6 +5,7 @@ import (
 	"os"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -28,6 +29,17 @@ func (a Agent) store(s task.Store) (objectstore.Store, error) {
 		return nil, &FinalError{Err: err}
 	}
 	return opened, nil
+}
+
+// withRestartAdvice adds the remedy for a long-running pod that is older than its identity: EKS and AKS provide one
+// only when they admit a pod. A mounted Secret is updated in a running pod.
+func withRestartAdvice(err error, namespace string, hasSecret bool) error {
+	if hasSecret || !objectstore.IsLoginError(err) {
+		return err
+	}
+	pod, _ := os.Hostname()
+	return fmt.Errorf("%w; if the identity was set up after this pod started, delete the pod: %s",
+		err, kubectl.Namespace(namespace).Delete("pod", pod))
 }
 
 // volume opens a folder of the store's volume, and makes it if the volume is there.

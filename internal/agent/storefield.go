@@ -29,7 +29,11 @@ type fieldWalker struct {
 }
 
 // fieldError is an error of a fieldStore. It must not be attributed to the credentials of the task's own store.
-type fieldError struct{ error }
+type fieldError struct {
+	error
+	// hasSecret reports whether the store has a credentialsSecret.
+	hasSecret bool
+}
 
 func (e fieldError) Unwrap() error { return e.error }
 
@@ -46,9 +50,11 @@ func (s fieldStore) wrap(err error) error {
 	case err == nil:
 		return nil
 	case s.hasSecret && errors.Is(err, objectstore.ErrDenied):
-		return fieldError{fmt.Errorf("%s rejected the credentials in its credentialsSecret: %w", s.field, err)}
+		err = fmt.Errorf("%s rejected the credentials in its credentialsSecret: %w", s.field, err)
+	default:
+		err = fmt.Errorf("%s: %w", s.field, err)
 	}
-	return fieldError{fmt.Errorf("%s: %w", s.field, err)}
+	return fieldError{error: err, hasSecret: s.hasSecret}
 }
 
 // Put implements [objectstore.Store].

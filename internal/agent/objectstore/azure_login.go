@@ -119,8 +119,8 @@ func (i *azureIdentity) GetToken(ctx context.Context, o policy.TokenRequestOptio
 
 func (i *azureIdentity) token(ctx context.Context, o policy.TokenRequestOptions) (_ azcore.AccessToken, err error) {
 	if os.Getenv("AZURE_FEDERATED_TOKEN_FILE") == "" || os.Getenv("AZURE_CLIENT_ID") == "" || os.Getenv("AZURE_TENANT_ID") == "" {
-		return azcore.AccessToken{}, errors.New("no credentials are configured, and the environment has no workload identity: " +
-			"AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID must be set")
+		return azcore.AccessToken{}, noCredentials("a workload identity",
+			errors.New("AZURE_FEDERATED_TOKEN_FILE, AZURE_CLIENT_ID and AZURE_TENANT_ID must be set"))
 	}
 	if i.credential == nil {
 		i.credential, err = azidentity.NewWorkloadIdentityCredential(&azidentity.WorkloadIdentityCredentialOptions{

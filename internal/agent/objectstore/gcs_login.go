@@ -61,7 +61,7 @@ func (l *googleLogin) source() (oauth2.TokenSource, error) {
 		}
 		found, err := find(ctx, gcsScope)
 		if err != nil {
-			return nil, fmt.Errorf("no credentials are configured, and the environment has no usable ones: %w", err)
+			return nil, noCredentials("a workload identity", err)
 		}
 		l.tokens = found.TokenSource
 		return l.tokens, nil

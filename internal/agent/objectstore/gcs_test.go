@@ -414,7 +414,7 @@ func TestGCSCredentialsOfTheEnvironment(t *testing.T) {
 	})
 	t.Run("none", func(t *testing.T) {
 		t.Setenv("GOOGLE_APPLICATION_CREDENTIALS", filepath.Join(t.TempDir(), "none"))
-		if _, err := loginOf(t, "")(); err == nil || !strings.Contains(err.Error(), "the environment has no usable ones") {
+		if _, err := loginOf(t, "")(); !errors.Is(err, objectstore.ErrNoCredentials) {
 			t.Errorf("the error is %v", err)
 		}
 	})

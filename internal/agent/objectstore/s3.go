@@ -29,6 +29,8 @@ type S3 struct {
 	options     task.S3
 	encryption  encrypt.ServerSide
 	credentials *credentials.Credentials
+	// anonymous reports that there are no credentials, so that requests are unsigned. A public bucket accepts them.
+	anonymous bool
 	// pathStyle reports whether requests have the bucket in their path.
 	pathStyle bool
 	// endpointChecked reports that checkEndpoint has passed.
@@ -73,7 +75,7 @@ func NewS3(o task.S3, access Access) (*S3, error) {
 	}
 	// An endpoint of Amazon's is in the one region that its name has.
 	s.options.Region = cmp.Or(s3utils.GetRegionFromURL(*endpoint), o.Region)
-	s.credentials = s3Credentials(access.CredentialsFolder, identify)
+	s.credentials, s.anonymous = s3Credentials(access.CredentialsFolder, identify)
 	lookup := minio.BucketLookupDNS
 	// A certificate for *.s3.example.com is good for no name with one more dot. A host name has no upper case, _ or : either.
 	isHostName := o.Bucket == strings.ToLower(o.Bucket) && !strings.ContainsAny(o.Bucket, "_:")

@@ -31,6 +31,8 @@ func (s *S3) failed(doing, name string, err error) error {
 		err = fmt.Errorf("the bucket is in region %s, but the store's region is %s: correct the region (%w)", answer.Region, s.options.Region, err)
 	case answer.Code == minio.InvalidObjectState:
 		err = fmt.Errorf("%w (%w)", ErrCold, err)
+	case denies(answer.StatusCode) && s.anonymous:
+		err = noCredentials("a role with EKS Pod Identity or IRSA", because(ErrDenied, err))
 	case denies(answer.StatusCode), strings.HasPrefix(answer.Code, "KMS."): // The key may be disabled by which the bucket has encrypted it.
 		err = fmt.Errorf("%w (%w)", ErrDenied, err)
 	case answer.StatusCode == http.StatusBadRequest && !s.secure && !strings.Contains(answer.Code, "Token"):

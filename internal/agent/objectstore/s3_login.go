@@ -12,14 +12,15 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 )
 
-func s3Credentials(folder string, identify *http.Client) *credentials.Credentials {
+func s3Credentials(folder string, identify *http.Client) (_ *credentials.Credentials, anonymous bool) {
 	if folder != "" {
-		return credentials.New(folderCredentials(folder))
+		return credentials.New(folderCredentials(folder)), false
 	}
 	if os.Getenv("AWS_ACCESS_KEY_ID") == "" && cmp.Or(os.Getenv("AWS_WEB_IDENTITY_TOKEN_FILE"), os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI")) != "" {
-		return credentials.New(&credentials.IAM{Client: identify, Endpoint: os.Getenv("AWS_ENDPOINT_URL_STS")})
+		return credentials.New(&credentials.IAM{Client: identify, Endpoint: os.Getenv("AWS_ENDPOINT_URL_STS")}), false
 	}
-	return credentials.NewEnvAWS()
+	keys, _ := new(credentials.EnvAWS).Retrieve() // It cannot fail.
+	return credentials.NewEnvAWS(), keys.SignerType.IsAnonymous()
 }
 
 // folderCredentials reads credentials from the files of a folder, which may change at any time.

@@ -192,6 +192,18 @@ type credentialsError struct{ error }
 
 func (e *credentialsError) Unwrap() error { return e.error }
 
+// noCredentials returns an [ErrNoCredentials]. identity is what the store's cloud can provide instead of a Secret.
+func noCredentials(identity string, cause error) error {
+	return fmt.Errorf("%w: set the store's credentialsSecret, or give the agent's ServiceAccount %s (%w)",
+		ErrNoCredentials, identity, cause)
+}
+
+// IsLoginError reports whether a request has failed because credentials are missing, unusable or rejected.
+func IsLoginError(err error) bool {
+	return errors.Is(err, ErrDenied) || errors.As(err, new(*credentialsError)) ||
+		errors.As(err, new(credentials.ErrorResponse))
+}
+
 // errStalled ends a request on which nothing moves. TCP alone would wait for ever for a server that is silent.
 var errStalled = errors.New("the server did not respond")
 

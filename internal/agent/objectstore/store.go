@@ -30,6 +30,8 @@ var (
 	ErrCold = errors.New("the object is in an archive storage class and cannot be read: restore it in the store, and remove the lifecycle rule that moves backups")
 	// ErrDenied is returned for what the login may not do, or if the store does not know the login.
 	ErrDenied = errors.New("access is denied")
+	// ErrNoCredentials is returned if the store has no Secret, and the environment provides no identity.
+	ErrNoCredentials = errors.New("the pod has no credentials")
 	// ErrRetained is returned for deleting what the store was told to keep for some time.
 	ErrRetained = errors.New("the object is protected by the store's retention; delete it after that period, or change the retention")
 )
