@@ -553,6 +553,10 @@ const (
 	// The archiver is up to date, but the archive has a gap. The message shows which times cannot be restored. The reason remains
 	// until all data from before the gap has expired.
 	ReasonArchiveHasGap = "ArchiveHasGap"
+	// The archiver is up to date, but cannot delete expired data, so the store grows. The message has the cause.
+	//
+	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
+	ReasonPruningFailed = "PruningFailed"
 )
 
 // Reasons of Copied.
@@ -563,6 +567,10 @@ const (
 	ReasonCopyUpToDate = "CopyUpToDate"
 	// The copier fails or is lagging. The message has the cause. The primary store is not affected.
 	ReasonCopyFailing = "CopyFailing"
+	// The copier is up to date, but cannot delete expired copies, so its store grows. The message has the cause.
+	//
+	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
+	ReasonCopyPruningFailed = "CopyPruningFailed"
 )
 
 // Reasons of DataContinued.

@@ -25,6 +25,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/snapshot"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/stream"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/timeutil"
 )
@@ -32,6 +33,8 @@ import (
 const (
 	// pruneEvery is how often it is looked for what is not to be kept any longer, and retainedEvery how often if the store was told to keep some of that.
 	pruneEvery, retainedEvery = time.Hour, 24 * time.Hour
+	// pruneRetry is when a failed pruning is repeated.
+	pruneRetry = 10 * time.Minute
 	// lookEvery is how often an agent looks whether its Secrets have changed, and logs the problem of its archiver or mirror.
 	lookEvery = time.Second
 )
@@ -83,7 +86,7 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 		return &FinalError{Err: err}
 	}
 	r.metrics = newArchiverMetrics(t, r.follow.Status)
-	r.metrics.answers = map[string]http.HandlerFunc{task.ArchivedPath: r.gaps.answer(r.status)}
+	r.metrics.answers = map[string]http.HandlerFunc{task.ArchivedPath: r.gaps.answer(r.status, r.metrics.pruneError)}
 	stop, err := r.metrics.serve(ctx, a.Listen, r.metrics.ready)
 	if err != nil {
 		return err
@@ -225,6 +228,9 @@ func (r archiver) tendStore(ctx context.Context) {
 		case <-time.After(wait):
 		case <-r.metrics.begun:
 			follows = true
+			if r.metrics.pruneError() != "" {
+				prune = time.Time{} // The store may have been unavailable until now.
+			}
 		case <-ctx.Done():
 		}
 	}
@@ -240,12 +246,18 @@ func (r archiver) renewBase(ctx context.Context) {
 	}
 }
 
-// pruneAndTell removes what is not to be kept any longer, and is when to do so again. If it fails, only the log and the metrics say so.
+// pruneAndTell removes what is not to be kept any longer, and is when to do so again.
 func (r archiver) pruneAndTell(ctx context.Context, now time.Time) (again time.Duration) {
 	retained, err := r.prune(ctx, now)
-	if err != nil && ctx.Err() == nil {
-		r.metrics.countError(fmt.Errorf("pruning objects that are older than %s or incomplete: %w", r.task.Archive.KeepFor, err))
+	if err != nil {
+		if ctx.Err() == nil {
+			r.metrics.lastPrune.Store(new(errtext.Line(err)))
+			r.metrics.countError(
+				fmt.Errorf("pruning objects that are older than %s or incomplete: %w", r.task.Archive.KeepFor, err))
+		}
+		return pruneRetry
 	}
+	r.metrics.lastPrune.Store(nil)
 	if retained == 0 {
 		return pruneEvery
 	}

@@ -47,7 +47,7 @@ func (g *gapFinder) note(found archive.Gap) bool {
 }
 
 // answer reports how far the archive reaches, its last gap, and why the archiver had to start a new history, if it did.
-func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
+func (g *gapFinder) answer(status func() archive.Status, pruneError func() string) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		g.mutex.Lock()
 		found, certain, lost, lostAt := g.last, g.certain, g.lost, g.lostAt
@@ -77,6 +77,7 @@ func (g *gapFinder) answer(status func() archive.Status) http.HandlerFunc {
 		if time.Since(lostAt) < g.keepFor {
 			said.LostAt, said.Lost = lostAt, lost
 		}
+		said.PruneError = pruneError()
 		_ = json.NewEncoder(w).Encode(said)
 	}
 }

@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"log"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/utils/ptr"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/archive"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
@@ -24,6 +26,13 @@ type archiverMetrics struct {
 	last   archive.Status
 	// begun is told when the archiver has begun another history, or goes on with one.
 	begun chan struct{}
+	// lastPrune has the error of the last pruning, and is nil if that succeeded.
+	lastPrune atomic.Pointer[string]
+}
+
+// pruneError returns why the last pruning failed, or "".
+func (s *archiverMetrics) pruneError() string {
+	return ptr.Deref(s.lastPrune.Load(), "")
 }
 
 func newArchiverMetrics(t task.Task, status func() archive.Status) *archiverMetrics {

@@ -68,22 +68,38 @@ func (a Agent) copy(ctx context.Context, primary objectstore.Store, t task.Task)
 }
 
 func copyLoop(ctx context.Context, copier *secondary.Copier, interval time.Duration, progress *atomic.Pointer[task.Copied], report func(error)) {
-	tidied := time.Now()
+	nextTidy := time.Now().Add(secondary.CompareEvery)
+	var errTidy error
+	prune := func(expired []string, now time.Time) error {
+		if err := copier.Remove(ctx, expired); err != nil {
+			return err
+		}
+		if now.After(nextTidy) {
+			nextTidy = now.Add(secondary.CompareEvery)
+			if errTidy = tidy(ctx, copier.Secondary, copier.Cluster, now); errTidy != nil {
+				nextTidy = now.Add(pruneRetry)
+			}
+		}
+		return errTidy
+	}
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		started, next := time.Now(), task.Copied{Until: progress.Load().Until}
 		expired, err := copier.Sync(ctx, started)
-		if err == nil {
-			next.Until, err = started, copier.Remove(ctx, expired)
-		}
-		if err == nil && started.Sub(tidied) > secondary.CompareEvery {
-			tidied, err = started, tidy(ctx, copier.Secondary, copier.Cluster, started)
+		copied := err == nil
+		if copied {
+			next.Until = started
+			err = prune(expired, started)
 		}
 		if ctx.Err() != nil {
 			return
 		}
-		if report(err); err != nil {
+		report(err)
+		switch {
+		case !copied || errors.Is(err, secondary.ErrSameStore):
 			failed, _ := errors.AsType[fieldError](err)
 			next.Problem = errtext.Line(withRestartAdvice(err, copier.Cluster.Namespace, failed.hasSecret))
+		case err != nil:
+			next.PruneError = errtext.Line(err)
 		}
 		progress.Store(&next)
 	}, interval)

@@ -42,6 +42,8 @@ type Archived struct {
 	// LostAt is when this archiver last found data missing from the store, and Lost what that was. Earlier points in time may not be restorable.
 	LostAt time.Time `json:"lostAt,omitzero"`
 	Lost   string    `json:"lost,omitempty"`
+	// PruneError is why expired data could not be deleted. A retention lock is no error.
+	PruneError string `json:"pruneError,omitempty"`
 }
 
 // CopiedPath is where a copier reports what it has [Copied].
@@ -53,4 +55,6 @@ type Copied struct {
 	Until time.Time `json:"until,omitzero"`
 	// Problem is why the last pass failed.
 	Problem string `json:"problem,omitempty"`
+	// PruneError is why expired copies could not be deleted. A retention lock is no error.
+	PruneError string `json:"pruneError,omitempty"`
 }

@@ -33,13 +33,22 @@ type Copier struct {
 	distinct bool
 	// cursor is nil if the next pass has to compare both stores completely.
 	cursor *cursor
+	// undeleted are the expired objects that are left after a failed deletion. The next pass returns them again.
+	undeleted []string
 }
+
+// ErrSameStore is returned by [Copier.Remove] if the two stores are one, so that there is no copy.
+var ErrSameStore = errors.New("set spec.backup.secondary.store to another bucket or prefix")
 
 // Sync copies what the secondary store lacks. It returns the objects that have expired there, which the caller passes to [Copier.Remove].
 func (c *Copier) Sync(ctx context.Context, now time.Time) (expired []string, err error) {
-	if done, err := c.copyNew(ctx, now); done {
+	switch done, err := c.copyNew(ctx, now); {
+	case done && err != nil:
 		return nil, err
+	case done:
+		return c.undeleted, nil
 	}
+	c.undeleted = nil
 	both, err := listBoth(ctx, c.Primary, c.Secondary, c.Cluster)
 	if err != nil {
 		return nil, err
@@ -140,13 +149,15 @@ func (v *verified) Read(p []byte) (int, error) {
 
 // Remove deletes objects from the secondary store, except those that the store itself protects.
 func (c *Copier) Remove(ctx context.Context, names []string) error {
+	c.undeleted = names
 	if len(names) == 0 {
 		return nil
 	}
 	if err := c.checkDistinct(ctx); err != nil {
 		return err
 	}
-	for _, name := range names {
+	c.undeleted = nil
+	for i, name := range names {
 		var err error
 		if backup, is := backupOf(name); is {
 			err = snapshot.Delete(ctx, c.Secondary, c.Cluster, backup)
@@ -156,7 +167,8 @@ func (c *Copier) Remove(ctx context.Context, names []string) error {
 		if errors.Is(err, objectstore.ErrRetained) {
 			return nil // The remaining objects may be needed to restore this one.
 		} else if err != nil {
-			return fmt.Errorf("deleting %q: %w", name, err)
+			c.undeleted = names[i:]
+			return err
 		}
 	}
 	return nil
@@ -174,7 +186,7 @@ func (c *Copier) checkDistinct(ctx context.Context) error {
 	defer func() { _ = c.Secondary.Delete(ctx, probe) }()
 	_, err := c.Primary.Stat(ctx, probe)
 	if err == nil {
-		return fmt.Errorf("%s is the same store as %s: set spec.backup.secondary.store to another bucket or prefix", c.Secondary, c.Primary)
+		return fmt.Errorf("%s is the same store as %s: %w", c.Secondary, c.Primary, ErrSameStore)
 	}
 	if c.distinct = errors.Is(err, objectstore.ErrNotFound); !c.distinct {
 		return err

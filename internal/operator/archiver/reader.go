@@ -82,6 +82,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 		return o, err
 	}
 	o.Archive = plan.Archive{Known: o.Answer.Known, NextQuery: o.Answer.Counts, Missing: o.Answer.Missing, Gap: o.Answer.gap()}
+	o.Archive.PruneError = o.Answer.PruneError
 	if o.Answer.Problem == "" {
 		o.Archive.Backlog = plan.Backlog{Revisions: o.Answer.Backlog, Time: max(0, o.Answer.at.Sub(o.Answer.Until)), NoSnapshot: o.Answer.NoSnapshot}
 	}

@@ -50,6 +50,8 @@ type Archive struct {
 	Missing string
 	Gap     Gap
 	Backlog Backlog
+	// PruneError is why expired data could not be deleted.
+	PruneError string
 }
 
 // Backlog is how far an archiver without errors is behind the cluster. It has no revisions if that is unknown.
@@ -153,6 +155,10 @@ func (o Observation) following() Decision {
 	gap, hadGap := o.Archive.Gap, o.Recorded.Reason == v1alpha1.ReasonArchiveHasGap
 	sameGap := gap.Until.Truncate(time.Second).Equal(o.RecordedGapEnd)
 	switch {
+	case !o.Archive.Known && o.Recorded.Reason == v1alpha1.ReasonPruningFailed:
+		return o.report(v1alpha1.ReasonPruningFailed, o.Recorded.Message)
+	case o.Archive.PruneError != "":
+		return o.pruningFailed(!gap.Until.IsZero() && !sameGap)
 	case hadGap && (!o.Archive.Known || !gap.Until.IsZero() && sameGap):
 		return o.report(v1alpha1.ReasonArchiveHasGap, o.Recorded.Message) // It has the cause, which a restarted archiver does not know.
 	case gap.Until.IsZero():
@@ -161,6 +167,22 @@ func (o Observation) following() Decision {
 	d := o.report(v1alpha1.ReasonArchiveHasGap, reporting.Brief(gap.message()))
 	if hadGap {
 		d.Events = []reporting.Event{{Warning: true, Reason: v1alpha1.ReasonArchiveHasGap, Message: gap.message()}}
+	}
+	return d
+}
+
+// pruningFailed reports an archive that works, but keeps growing. Its gap cannot expire then, so the message has both.
+func (o Observation) pruningFailed(newGap bool) Decision {
+	message := "Archiving all changes, but expired data cannot be deleted: " + o.Archive.PruneError
+	gap := o.Archive.Gap
+	if !gap.Until.IsZero() {
+		period := Gap{From: gap.From, Until: gap.Until}
+		message = period.message() + ", and expired data cannot be deleted: " + o.Archive.PruneError
+	}
+	d := o.report(v1alpha1.ReasonPruningFailed, reporting.Brief(message))
+	if newGap {
+		event := reporting.Event{Warning: true, Reason: v1alpha1.ReasonArchiveHasGap, Message: gap.message()}
+		d.Events = append(d.Events, event)
 	}
 	return d
 }
@@ -179,7 +201,8 @@ func (g Gap) message() string {
 // report sets the condition, with an event if its reason is new.
 func (o Observation) report(reason reporting.Reason, message string) Decision {
 	c := reporting.Condition{Type: v1alpha1.ConditionArchived, Status: reporting.False, Reason: reason, Message: message}
-	if reason == v1alpha1.ReasonArchiverFollows || reason == v1alpha1.ReasonArchiveHasGap {
+	switch reason {
+	case v1alpha1.ReasonArchiverFollows, v1alpha1.ReasonArchiveHasGap, v1alpha1.ReasonPruningFailed:
 		c.Status = reporting.True
 	}
 	return Decision{Condition: c, Events: reporting.EventIfNew(c, o.Recorded, reason != v1alpha1.ReasonArchiverFollows)}

@@ -79,7 +79,8 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 }
 
 func report(cluster *v1alpha1.EtcdCluster, c reporting.Condition) *reconcile.Result {
-	events := reporting.EventIfNew(c, reporting.ClusterCondition(cluster, v1alpha1.ConditionCopied), c.Reason == v1alpha1.ReasonCopyFailing)
+	warning := c.Reason == v1alpha1.ReasonCopyFailing || c.Reason == v1alpha1.ReasonCopyPruningFailed
+	events := reporting.EventIfNew(c, reporting.ClusterCondition(cluster, v1alpha1.ConditionCopied), warning)
 	return reconcile.WithCondition(cluster, conditionFieldManager, c, events)
 }
 
@@ -149,6 +150,7 @@ func (r *Reconciler) query(ctx context.Context, c resources.Cluster, o *plan.Obs
 			continue
 		}
 		o.Answered, o.Problem = true, answer.Problem
+		o.PruneError = answer.PruneError
 		if !answer.Until.IsZero() {
 			o.CompleteUntil = answer.Until.Truncate(time.Second)
 		}

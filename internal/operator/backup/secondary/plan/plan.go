@@ -30,6 +30,8 @@ type Observation struct {
 	// Answered reports whether the copier has responded, and Problem is its last error.
 	Answered bool
 	Problem  string
+	// PruneError is why expired copies could not be deleted.
+	PruneError string
 	// CompleteUntil is zero until the first pass has finished.
 	CompleteUntil time.Time
 	Recorded      reporting.Condition
@@ -52,6 +54,10 @@ func Decide(o Observation) Decision {
 		return Decision{Delete: o.Exists, Condition: o.Failing(o.Invalid)}
 	case o.Problem != "":
 		d.Condition = o.Failing(o.Problem)
+	case o.Ready && !o.CompleteUntil.IsZero() && o.PruneError != "":
+		d.Condition = condition(reporting.True, v1alpha1.ReasonCopyPruningFailed,
+			"The secondary store is up to date, but expired copies cannot be deleted: "+o.PruneError)
+		d.RequeueAfter = queryWhenReady
 	case o.Ready && !o.CompleteUntil.IsZero():
 		d.Condition, d.RequeueAfter = condition(reporting.True, v1alpha1.ReasonCopyUpToDate, "The secondary store has all backups and archived changes"), queryWhenReady
 	case o.Answered && !o.CompleteUntil.IsZero():

@@ -38,3 +38,13 @@ func TestDecide(t *testing.T) {
 		t.Errorf("without a secondary store: got %+v", d)
 	}
 }
+
+func TestDecide_ReportsFailedPruningOfACompleteCopy(t *testing.T) {
+	c := plan.Decide(plan.Observation{
+		Wanted: true, Exists: true, Answered: true, Ready: true, CompleteUntil: time.Now(), PruneError: "denied",
+	}).Condition
+	if c.Status != reporting.True || c.Reason != v1alpha1.ReasonCopyPruningFailed ||
+		!strings.HasSuffix(c.Message, "cannot be deleted: denied") {
+		t.Errorf("got %+v", c)
+	}
+}
