@@ -68,6 +68,12 @@ test-validation: ## Run the validation tests on the oldest supported Kubernetes 
 test-definitions: ## Validate the chart's CRDs with the oldest and the newest supported Kubernetes.
 	@hack/test.sh definitions
 
+.PHONY: test-store
+test-store: ## Run the store conformance tests against the real bucket in STORE=store.yaml, below a temporary prefix.
+	@[[ -f "$${STORE:-}" ]] || { echo "error: STORE is '$${STORE:-}', not a file; see docs/development/real-buckets.md" >&2; exit 1; }
+	@go test -vet=off -tags grpcnotrace,store ./internal/agent/objectstore -run '^TestBucket$$' -v -count 1 -timeout 30m \
+		-store "$$(realpath -- "$$STORE")"
+
 .PHONY: test-sweeps
 test-sweeps: ## Run the simulator with more states, every fault at every write, and the tests that only sweeps run (hours; SHARD=e2e: one part).
 	@hack/sweeps.sh $(SHARD)
@@ -219,6 +225,7 @@ vet: ## Run go vet, with each build tag.
 	go vet $(GO_PACKAGES)
 	go vet -C test/validator .
 	@for tag in $(TEST_TAGS); do echo "go vet -tags $$tag ./test/..."; go vet -tags $$tag ./test/...; done
+	go vet -tags store ./internal/agent/objectstore
 
 .PHONY: vet-darwin
 vet-darwin: ## Check that the code and the tests of make test compile for macOS.

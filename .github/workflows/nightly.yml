@@ -77,3 +77,39 @@ jobs:
         with:
           name: results-${{ matrix.shard }}
           path: build/results
+
+  store:
+    name: ${{ matrix.cloud }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {cloud: Amazon S3, secret: TEST_STORE_S3}
+          - {cloud: Google Cloud Storage, secret: TEST_STORE_GCS}
+          - {cloud: Azure Blob Storage, secret: TEST_STORE_AZURE}
+    env:
+      CONFIGURED: ${{ secrets[matrix.secret] != '' }}
+    steps:
+      - name: Report that this cloud is skipped
+        if: env.CONFIGURED != 'true'
+        env:
+          MESSAGE: "Skipped ${{ matrix.cloud }}: the secret ${{ matrix.secret }} is not set"
+        run: |
+          echo "::notice::$MESSAGE"
+          echo "$MESSAGE" >>"$GITHUB_STEP_SUMMARY"
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        if: env.CONFIGURED == 'true'
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        if: env.CONFIGURED == 'true'
+        with:
+          go-version: ${{ env.GO }}
+          cache: false
+      - name: Conformance tests
+        if: env.CONFIGURED == 'true'
+        env:
+          CONTENT: ${{ secrets[matrix.secret] }}
+        run: |
+          (umask 077 && printenv CONTENT >"$RUNNER_TEMP/store.yaml")
+          env -u CONTENT make test-store "STORE=$RUNNER_TEMP/store.yaml"

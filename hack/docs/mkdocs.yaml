@@ -80,4 +80,5 @@ nav:
           - Contributing: https://github.com/etcd-k8s-operator/etcd-k8s-operator/blob/main/CONTRIBUTING.md
           - development/testing.md
           - development/benchmarks.md
+          - development/real-buckets.md
           - development/releases.md

@@ -56,3 +56,14 @@ func WithoutPauses(t testing.TB) {
 	limits.persistence = 0
 	limits.cleanup = 10 * time.Second
 }
+
+// productionLimits is initialized before TestMain shortens the limits.
+var productionLimits = limits
+
+// WithProductionLimits retries for as long as an agent does. A test that calls it must not be parallel.
+func WithProductionLimits(t testing.TB) {
+	t.Helper()
+	before := limits
+	t.Cleanup(func() { limits = before })
+	limits = productionLimits
+}
