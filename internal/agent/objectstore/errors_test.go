@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/agent/objectstore"
@@ -440,5 +441,25 @@ func TestS3_DoesNotBlameALockThatHasExpired(t *testing.T) {
 		if err := store.Delete(t.Context(), "a"); verdict(err) != want {
 			t.Errorf("with a lock until %s: got %s, want %s: %v", until, verdict(err), want, err)
 		}
+	}
+}
+
+// Google confirms the cancellation of an upload with 499, which is an error for any other request.
+func TestGCS_CancelsAnUploadWithOneRequest(t *testing.T) {
+	t.Parallel()
+	s := gcsService()
+	s.set(serviceState{call: "chunk", err: serviceError{http.StatusForbidden, "forbidden"}})
+	var cancellations atomic.Int32
+	store := s.open(t, serverOf(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodDelete {
+			s.ServeHTTP(w, r)
+			return
+		}
+		cancellations.Add(1)
+		w.WriteHeader(499)
+	}))
+	err := operate(t.Context(), store, "chunk", make([]byte, part+1))
+	if !errors.Is(err, objectstore.ErrDenied) || cancellations.Load() != 1 {
+		t.Errorf("got %d cancellations and %v", cancellations.Load(), err)
 	}
 }

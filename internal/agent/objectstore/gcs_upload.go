@@ -112,10 +112,16 @@ func (u *gcsUpload) cancel(ctx context.Context, cause error) error {
 	defer stop()
 	request, err := http.NewRequestWithContext(ctx, http.MethodDelete, u.session, http.NoBody)
 	if err == nil {
-		_, err = u.RoundTrip(request) //nolint:bodyclose // The body is already buffered and closed.
+		err = u.transport.server.do(ctx, func() error {
+			_, err := u.attempt(request) //nolint:bodyclose // The body is already buffered and closed.
+			// 499 confirms the cancellation. 404 and 410 mean that the session has already ended.
+			if hasStatus(err, 499, http.StatusNotFound, http.StatusGone) {
+				return nil
+			}
+			return err
+		})
 	}
-	// 499 confirms the cancellation. 404 and 410 mean that the session has already ended.
-	if err == nil || hasStatus(err, 499, http.StatusNotFound, http.StatusGone) {
+	if err == nil {
 		return cause
 	}
 	return fmt.Errorf("%w; canceling the upload also failed, so its data remains for a week: %w", cause, err)
