@@ -3,7 +3,7 @@ version: "2"
 
 run:
   timeout: 10m
-  build-tags: [integration, e2e, bench]
+  build-tags: [integration, e2e, bench, store]
 
 linters:
   default: none

@@ -65,6 +65,16 @@ tests:
         eval_time: 26h
         exp_samples:
           - {labels: 'ALERTS{alertname="EtcdBackupUnverified", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo"}', value: 1}
+  - name: a failing retention alerts until it works again
+    interval: 1m
+    input_series:
+      - {series: 'etcd_operator_retention_failing{pod="operator", namespace="a", cluster="demo"}', values: "1x10 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="EtcdRetentionFailing", alertstate="firing"}
+        eval_time: 5m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="EtcdRetentionFailing", alertstate="firing", severity="warning", class="backup", namespace="a", cluster="demo"}', value: 1}
+      - {expr: 'ALERTS{alertname="EtcdRetentionFailing"}', eval_time: 15m, exp_samples: []}
   - name: an unusable private key alerts within an hour
     interval: 1m
     input_series:

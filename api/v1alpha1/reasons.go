@@ -554,8 +554,6 @@ const (
 	// until all data from before the gap has expired.
 	ReasonArchiveHasGap = "ArchiveHasGap"
 	// The archiver is up to date, but cannot delete expired data, so the store grows. The message has the cause.
-	//
-	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
 	ReasonPruningFailed = "PruningFailed"
 )
 
@@ -568,8 +566,6 @@ const (
 	// The copier fails or is lagging. The message has the cause. The primary store is not affected.
 	ReasonCopyFailing = "CopyFailing"
 	// The copier is up to date, but cannot delete expired copies, so its store grows. The message has the cause.
-	//
-	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
 	ReasonCopyPruningFailed = "CopyPruningFailed"
 )
 
@@ -629,8 +625,6 @@ const (
 	// Backups are stored, but none could be verified for eight days. The message has the cause.
 	ReasonBackupUnverified = "BackupUnverified"
 	// Backups are stored, but expired ones cannot be deleted, so the store grows. The message has the cause.
-	//
-	// Remedy: Allow the agents to delete objects; see docs/stores.md#failed-deletions.
 	ReasonRetentionFailed = "RetentionFailed"
 	// `spec.backup.schedule` or `spec.backup.timeZone` is invalid. Correct it.
 	ReasonScheduleInvalid = "ScheduleInvalid"

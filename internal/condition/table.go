@@ -59,7 +59,10 @@ var Table = []Row{
 	{Type: v1alpha1.ConditionMembersSpread, Owner: Cluster, Good: yes, Lasting: true},
 	{Type: v1alpha1.ConditionVersionRecommended, Owner: Cluster, Good: yes, Lasting: true},
 	{Type: v1alpha1.ConditionMigrated, Owner: Cluster, Good: yes, Stepwise: true},
-	{Type: v1alpha1.ConditionBackedUp, Owner: Schedule, Good: yes, Problems: []string{v1alpha1.ReasonBackupUnverified}},
+	{
+		Type: v1alpha1.ConditionBackedUp, Owner: Schedule, Good: yes,
+		Problems: []string{v1alpha1.ReasonBackupUnverified, v1alpha1.ReasonRetentionFailed},
+	},
 	{
 		Type: v1alpha1.ConditionBackedUpForUpgrade, Owner: Cluster, Good: yes, Stepwise: true, Lasting: true,
 		Problems: []string{v1alpha1.ReasonFinalBackupSkipped},

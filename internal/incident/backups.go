@@ -37,8 +37,15 @@ var backupTroubles = map[string]Trouble{
 	v1alpha1.ReasonArchiveDataMissing: {
 		Severity: SeverityCritical, Condition: v1alpha1.ConditionArchived, Alert: "EtcdBackupDataMissing",
 	},
-	v1alpha1.ReasonPruningFailed:     {Severity: SeverityWarning, Condition: v1alpha1.ConditionArchived},
-	v1alpha1.ReasonCopyPruningFailed: {Severity: SeverityWarning, Condition: v1alpha1.ConditionCopied},
+	v1alpha1.ReasonRetentionFailed: {
+		Severity: SeverityWarning, Condition: v1alpha1.ConditionBackedUp, Alert: "EtcdRetentionFailing",
+	},
+	v1alpha1.ReasonPruningFailed: {
+		Severity: SeverityWarning, Condition: v1alpha1.ConditionArchived, Alert: "EtcdRetentionFailing",
+	},
+	v1alpha1.ReasonCopyPruningFailed: {
+		Severity: SeverityWarning, Condition: v1alpha1.ConditionCopied, Alert: "EtcdRetentionFailing",
+	},
 	v1alpha1.ReasonCopyFailing: {
 		Severity: SeverityWarning, Condition: v1alpha1.ConditionCopied, Alert: "EtcdSecondaryStoreLags",
 		Delay: 65 * time.Minute,

@@ -294,6 +294,16 @@ spec:
             description: {{ `'No scheduled backup of {{ $labels.namespace }}/{{ $labels.cluster }} has passed a test restore for {{ $value | humanizeDuration }}. Check the Verified condition of the newest backups. Common causes are a missing private key, too little disk space, and an image that cannot be pulled.'` }}
             reason: BackupUnverified
             runbook_url: {{ $runbook }}#etcdbackupunverified
+        - alert: EtcdRetentionFailing
+          expr: max by (namespace, cluster) (etcd_operator_retention_failing) == 1
+          labels:
+            severity: warning
+            class: backup
+          annotations:
+            summary: Expired backups of an etcd cluster cannot be deleted
+            description: {{ `'A store of {{ $labels.namespace }}/{{ $labels.cluster }} keeps growing, because expired data cannot be deleted. The BackedUp, Archived or Copied condition has the cause.'` }}
+            reason: RetentionFailed, PruningFailed or CopyPruningFailed
+            runbook_url: {{ $runbook }}#etcdretentionfailing
         - alert: EtcdBackupKeyUnusable
           expr: max by (namespace, cluster) (etcd_operator_cluster_condition{type="Decryptable", status="False"}) == 1
           for: 15m

@@ -8,6 +8,13 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 )
 
+var retentionFailing = newGauges("etcd_operator_retention_failing",
+	"1 while a cluster's expired backups, archived changes or copies cannot be deleted. Absent otherwise.")
+
+var retentionFailures = []reporting.Reason{
+	v1alpha1.ReasonRetentionFailed, v1alpha1.ReasonPruningFailed, v1alpha1.ReasonCopyPruningFailed,
+}
+
 // HasConditions reports whether the conditions of a cluster are published.
 func HasConditions(namespace, cluster string) bool {
 	conditions.mutex.Lock()
@@ -18,6 +25,10 @@ func HasConditions(namespace, cluster string) bool {
 // OtherConditions publishes the conditions that are not part of the cluster controller's report.
 func OtherConditions(cluster *v1alpha1.EtcdCluster) {
 	setConditions(cluster.Namespace, cluster.Name, cluster.Status.Conditions, false)
+	failing := slices.ContainsFunc(cluster.Status.Conditions, func(c reporting.Condition) bool {
+		return slices.Contains(retentionFailures, c.Reason)
+	})
+	retentionFailing.setIf(failing, cluster.Namespace, cluster.Name, func() float64 { return 1 })
 }
 
 // setConditions replaces either the conditions of the cluster controller or all others.

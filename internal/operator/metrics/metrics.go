@@ -75,7 +75,7 @@ var (
 var ofClusters = []*series{
 	members, conditions, size, restoring, rollout, leaderChanges, dbSize, unreached, lagRevisions, lagSeconds,
 	certificateExpiry, archiverReady, mirrorFollows, notificationsArrive, steps, stepFailures, incidents, openIncidents, paused, diskProblem, versionFaults,
-	oomKills,
+	oomKills, retentionFailing,
 }
 
 func init() { register(ofClusters) }

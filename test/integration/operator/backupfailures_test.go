@@ -76,6 +76,10 @@ func backupFailures() []backupFailure {
 			schedule, (*failingBackups).verifyDamagedBackup, func(f *failingBackups) { f.advance(61 * time.Minute) },
 		},
 		{
+			"refused deletion", v1alpha1.ReasonRetentionFailed, "deletions are forbidden",
+			schedule, (*failingBackups).refuseDeletion, (*failingBackups).allowDeletions,
+		},
+		{
 			"stopped archive", v1alpha1.ReasonArchiverNotReady, "no space left",
 			archive, answer(storetest.Fault{Status: http.StatusInsufficientStorage, Message: "no space left"}),
 			answer(storetest.Fault{}),
@@ -116,6 +120,10 @@ func TestBackupFailure_IsReportedEverywhere(t *testing.T) {
 			f.eventually("the alert has cleared", patience, func() error {
 				return f.expectAlert(f.rule, "ALERTS", 0, 0)
 			})
+			// A failed verification stays for a day, because this schedule verifies no later backup.
+			if failure.name != "damaged snapshot" {
+				f.expectNoFailedJob()
+			}
 		})
 	}
 }
@@ -232,7 +240,9 @@ func (f *failingBackups) start() {
 func (f *failingBackups) end() {
 	f.repair(f)
 	f.touchSpec()
-	f.awaitCondition("it works again", func(c reporting.Condition) bool { return c.Status == reporting.True })
+	f.awaitCondition("it works again", func(c reporting.Condition) bool {
+		return c.Status == reporting.True && c.Reason != f.reason
+	})
 }
 
 func (f *failingBackups) expectReports() {
