@@ -397,7 +397,7 @@ const (
 	ReasonSigningKeyOutdated = "SigningKeyOutdated"
 	// An object that the cluster needs already exists and has another owner.
 	//
-	// Remedy: Use another cluster name, or delete the object in the message if it is unused.
+	// Remedy: Delete the object in the message if it is unused. For a new cluster, you can choose another name instead.
 	ReasonNameTaken = "NameTaken"
 	// PVCs or retained PVs of an earlier cluster with this name, of another etcd with this cluster's Service name, or
 	// copies of another cluster's PVCs already exist.

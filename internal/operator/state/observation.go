@@ -30,6 +30,9 @@ type Observation struct {
 	VolumeCopies map[string]string
 	// Members is every member that Kubernetes has anything of, in the order of their ordinals.
 	Members []Member
+	// TakenNames are the names that no member can use, because other objects have them. Only the names of the next
+	// member and of learners without a StatefulSet are checked.
+	TakenNames []string
 	// Rollout is when voluntary changes may restart or replace members.
 	Rollout RolloutPolicy
 	// FleetSize is the number of clusters that the operator manages.

@@ -192,6 +192,8 @@ func (w *world) tell(line string) {
 		w.Etcd.IdleFor = time.Duration(number(rest)) * time.Second
 	case "slow-watchers":
 		w.Etcd.SlowWatchers = strings.Fields(rest)
+	case "taken-names":
+		w.TakenNames = strings.Fields(rest)
 	case "rehashing":
 		w.Etcd.Rehashing = rest
 	case "snapshots":

@@ -12,10 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/observe"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/cluster/report"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/inventory"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -68,23 +68,12 @@ func (w *Executor) prepareMemberService(ctx context.Context, c resources.Cluster
 	return &kube.StaleError{What: fmt.Sprintf("Service %s was just created", member)}
 }
 
-// checkNamesFree makes certain that nothing bears the names of what a new member is to have.
+// checkNamesFree verifies that no object has a name that a new member needs. The next reconcile skips a taken name.
 func (w *Executor) checkNamesFree(ctx context.Context, c resources.Cluster, member string) error {
-	for _, volume := range []string{naming.DataVolume, naming.WALVolume} {
-		name := client.ObjectKey{Namespace: c.Namespace, Name: naming.ClaimName(volume, member)}
-		if err := w.checkNameFree(ctx, c, member, name, &corev1.PersistentVolumeClaim{}); err != nil {
-			return err
-		}
-	}
-	return w.checkNameFree(ctx, c, member, client.ObjectKey{Namespace: c.Namespace, Name: member}, &appsv1.StatefulSet{})
-}
-
-// checkNameFree makes certain that nothing bears a name that a new member is to have. If the labels say that the object is ours, the next observation shows it.
-func (w *Executor) checkNameFree(ctx context.Context, c resources.Cluster, member string, name client.ObjectKey, object client.Object) error {
-	err := w.checkAbsent(ctx, name, object)
-	var stale *kube.StaleError
-	if labels := object.GetLabels(); errors.As(err, &stale) && (labels[v1alpha1.LabelCluster] != c.Name || labels[v1alpha1.LabelMember] != member) {
-		return kube.NameTaken(object, c.Name)
+	holders, err := inventory.NameHolders(ctx, w.Live, c, member)
+	if len(holders) > 0 {
+		holder := holders[0]
+		return &kube.StaleError{What: fmt.Sprintf("%s %s already exists", naming.KindOf(holder), holder.GetName())}
 	}
 	return err
 }

@@ -124,30 +124,25 @@ func TestMembersHaveChanged(t *testing.T) {
 	}
 }
 
-// TestNameIsTaken: what bears the name of a new member, and is not in any cache yet, is of an earlier member, or of someone
-// else, whom no cache shows.
+// An object can take the name of a new member after the observation. The next reconcile then chooses another name.
 func TestNameIsTaken(t *testing.T) {
-	for _, object := range []client.Object{
-		executortest.Claim("data-demo-3-0"), executortest.Claim("wal-demo-3-0"),
-		&appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "demo-3"}},
-	} {
-		var taken *kube.NameTakenError
-		s, l := executortest.NewServer(t, object), executortest.Three()
-		_, err := s.Do(l, addThree)
-		if !errors.As(err, &taken) || taken.Name != object.GetName() || taken.Kind == "" || kube.IsRetryable(err) || len(l.Asked) > 0 {
-			t.Errorf("someone else's %s: %v, asked %v", object.GetName(), err, l.Asked)
+	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "default", Name: name} }
+	for _, labels := range []map[string]string{nil, executortest.Observed().Desired.Names().MemberLabels("demo-3")} {
+		objects := []client.Object{
+			executortest.Claim("data-demo-3-0"), executortest.Claim("wal-demo-3-0"),
+			&appsv1.StatefulSet{ObjectMeta: named("demo-3")}, &corev1.Pod{ObjectMeta: named("demo-3-0")},
 		}
-		// Nor does an observation show what has only a part of our labels: the operator would try for ever.
-		object.SetLabels(executortest.Observed().Desired.Names().KeptLabels())
-		object.SetResourceVersion("")
-		if _, err := executortest.NewServer(t, object).Do(l, addThree); !errors.As(err, &taken) {
-			t.Errorf("%s without the label of its member: %v", object.GetName(), err)
+		if labels == nil {
+			objects = append(objects, &corev1.Service{ObjectMeta: named("demo-3")})
 		}
-		object.SetLabels(executortest.Observed().Desired.Names().MemberLabels("demo-3"))
-		object.SetResourceVersion("")
-		s = executortest.NewServer(t, object)
-		if _, err := s.Do(l, addThree); !executortest.IsStale(err) || !strings.Contains(err.Error(), "already exists") || len(l.Asked) > 0 {
-			t.Errorf("our %s: %v, asked %v", object.GetName(), err, l.Asked)
+		for _, object := range objects {
+			object.SetLabels(labels)
+			members := executortest.Three()
+			_, err := executortest.NewServer(t, object).Do(members, addThree)
+			refused := executortest.IsStale(err) && strings.Contains(err.Error(), "already exists")
+			if !refused || len(members.Asked) > 0 {
+				t.Errorf("%T %s with the labels %v: %v, asked %v", object, object.GetName(), labels, err, members.Asked)
+			}
 		}
 	}
 	// In another namespace it is nobody's business.

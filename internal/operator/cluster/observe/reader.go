@@ -180,6 +180,7 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	if err := r.readBackups(ctx, cluster, next, &observed); err != nil {
 		return Observed{}, err
 	}
+	observed.TakenNames = r.takenNames(ctx, observed)
 	return observed, nil
 }
 

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"slices"
+
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 )
@@ -33,6 +35,7 @@ func removeUnneeded(v *state.View, p *Plan) bool {
 
 // stuckLearner is a learner that cannot join: only its next pod could be sealed, and it keeps its data in memory; or its pod was to have stopped;
 // or its PVC was deleted, on which nothing is recorded any more;
+// or another object has taken its name since it was added;
 // or its pod finds no node that reaches its volume
 // any more. It has no vote, and another one joins as is asked for by now. One that has never reached its volume is left to a person until other volumes are asked for:
 // its StorageClass makes them where no node is asked for, and the next member would get such a one, too.
@@ -40,7 +43,8 @@ func stuckLearner(v *state.View) *state.MemberView {
 	for _, m := range v.ClusterMembers {
 		away := (m.Marked() || waitsForOtherStorage(m, v.Cluster.Spec.StorageHash)) && m.Pod.Problem.Reason == v1alpha1.ReasonUnschedulable && outOfReach(m)
 		fixed := v.Cluster.Spec.InMemory && m.Pod.StartFixed && m.Pod.Start != state.StartSealed
-		if m.Listed != nil && m.Listed.Learner && (fixed || away || m.Pod.Overdue || m.LosesVolume()) {
+		taken := slices.Contains(v.TakenNames, m.Name)
+		if m.Listed != nil && m.Listed.Learner && (fixed || away || taken || m.Pod.Overdue || m.LosesVolume()) {
 			return m
 		}
 	}

@@ -87,7 +87,7 @@ func scaleOut(v *state.View, p *Plan, exchanging bool) {
 	case exchanging && len(waiting) > 0:
 		p.Progress.Waiting = waiting
 	default:
-		name := newName(v)
+		name := NewMemberName(v)
 		p.Progress.Next = name
 		p.Actions = append(p.Actions, AddMember{
 			Member: name, Via: v.Leader().Name, Fallbacks: addFallbacks(v), ExpectedIDs: v.ListedIDs(), EndDowngrade: mayBeDowngrading(v),
@@ -169,10 +169,16 @@ func joinProgress(m *state.MemberView) Progress {
 	return Progress{Reason: v1alpha1.ReasonMemberJoining, Activity: Joining, Member: m.Name, Waiting: joinBlocker(m).list()}
 }
 
-// newName is the name of a member to be added: the next one that the user has not asked to have replaced.
-func newName(v *state.View) string {
+// MayAddMember reports whether the cluster has fewer members than it needs, so that the next name has to be checked.
+func MayAddMember(v *state.View) bool {
+	return v.Etcd.List.Known && len(v.Etcd.List.Members) < targetSize(v)
+}
+
+// NewMemberName returns the next name that is not taken, and that the user has not asked to have replaced.
+func NewMemberName(v *state.View) string {
 	for ordinal := v.NextOrdinal(); ; ordinal++ {
-		if name := v.MemberName(ordinal); !slices.Contains(v.Cluster.Spec.Replace, name) {
+		name := v.MemberName(ordinal)
+		if !slices.Contains(v.Cluster.Spec.Replace, name) && !slices.Contains(v.TakenNames, name) {
 			return name
 		}
 	}

@@ -92,6 +92,9 @@ func mayMake(v *state.View, m *state.MemberView) bool {
 	case m.Listed != nil && m.Listed.Learner && len(v.Etcd.List.Members) > targetSize(v):
 		// It was added and is not wanted any more.
 		return false
+	case slices.Contains(v.TakenNames, m.Name):
+		// The learner is removed instead. It must not start on a foreign PVC.
+		return false
 	case start == state.StartSealed && len(m.Volumes) == 0 && !v.Etcd.List.Known:
 		// It could not start on nothing. It may be one that is to join, which only etcd can say.
 		return false
