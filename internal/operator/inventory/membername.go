@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"context"
+	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -49,4 +50,15 @@ func BelongsTo(c resources.Cluster, holder client.Object) bool {
 		return IsMemberClaim(c, object)
 	}
 	return metav1.IsControlledBy(holder, c.EtcdCluster) || c.IsOfEarlier(holder) || c.IsOrphan(holder)
+}
+
+// FreeMemberName returns the first name of a member, from an ordinal on, that has no [NameHolders]. A name that
+// cannot be checked counts as free, so that a recovery does not wait for it.
+func FreeMemberName(ctx context.Context, live client.Reader, c resources.Cluster, ordinal int) string {
+	for ; ; ordinal++ {
+		name := fmt.Sprintf("%s-%d", c.Name, ordinal)
+		if holders, _ := NameHolders(ctx, live, c, name); len(holders) == 0 {
+			return name
+		}
+	}
 }

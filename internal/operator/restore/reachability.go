@@ -62,7 +62,8 @@ func (r *Reader) places(ctx context.Context, c resources.Cluster, observed *Obse
 		}
 		observed.Places[inventory.MemberOf(pod)] = place
 	}
-	observed.Cluster.NewName = unusedName(c, observed.Cluster.Members, workloads, claims)
+	ordinal := unusedOrdinal(c, observed.Cluster.Members, workloads, claims)
+	observed.Cluster.NewName = inventory.FreeMemberName(ctx, r.Live, c, ordinal)
 	return nil
 }
 
@@ -101,8 +102,10 @@ func (r *Reader) placePod(ctx context.Context, pod *corev1.Pod, place *restorepl
 	return nil
 }
 
-// unusedName is a name that no member ever had, as far as anything shows it.
-func unusedName(c resources.Cluster, members []string, workloads []appsv1.StatefulSet, claims []corev1.PersistentVolumeClaim) string {
+// unusedOrdinal is an ordinal that no member ever had, as far as anything shows it.
+func unusedOrdinal(
+	c resources.Cluster, members []string, workloads []appsv1.StatefulSet, claims []corev1.PersistentVolumeClaim,
+) int {
 	names := slices.Clone(members)
 	for i := range workloads {
 		names = append(names, workloads[i].Name)
@@ -117,5 +120,5 @@ func unusedName(c resources.Cluster, members []string, workloads []appsv1.Statef
 			next = max(next, ordinal+1)
 		}
 	}
-	return fmt.Sprintf("%s-%d", c.Name, next)
+	return next
 }
