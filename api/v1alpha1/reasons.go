@@ -131,6 +131,11 @@ const (
 	// Remedy: Run `kubectl describe pod demo-1-0`, and check its node, its sidecars and its probes. See
 	// docs/troubleshooting.md#liveness-probe-failed-readiness-probe-failed.
 	ReasonNoReadyMember = "NoReadyMember"
+	// Incident only: the cluster is unavailable and makes no progress, for example in a blocked restore. The message
+	// has the cause.
+	//
+	// Remedy: Run `kubectl etcd status`, and follow the remedy for the reason of `Degraded`.
+	ReasonOutageStalled = "OutageStalled"
 	// The client Service does not exist.
 	//
 	// Remedy: Fix the cause in the message.

@@ -17,7 +17,7 @@ type Class string
 
 // Classes of failures.
 const (
-	// A member's process exited, hangs or has no leader, or the quorum is lost.
+	// A member's process exited, hangs or has no leader, the quorum is lost, or an outage makes no progress.
 	ClassProcess Class = "process"
 	// A node is lost, or a member cannot be scheduled.
 	ClassNode Class = "node"
@@ -79,6 +79,7 @@ const (
 var troubles = map[string]Trouble{
 	v1alpha1.ReasonQuorumLost:      {Class: ClassProcess, Severity: SeverityCritical},
 	v1alpha1.ReasonNoReadyMember:   {Class: ClassProcess, Severity: SeverityCritical},
+	v1alpha1.ReasonOutageStalled:   {Class: ClassProcess, Severity: SeverityCritical},
 	v1alpha1.ReasonNotAnswering:    {Class: ClassNetwork, Severity: SeverityWarning},
 	v1alpha1.ReasonPeersCutOff:     {Class: ClassNetwork, Severity: SeverityWarning},
 	v1alpha1.ReasonMemberDown:      {Class: ClassProcess, Severity: SeverityWarning},

@@ -137,7 +137,7 @@ func recordMetrics(cluster *v1alpha1.EtcdCluster, observed observe.Observed, rec
 	}
 	metrics.Report(namespace, name, recorded, decided.Report)
 	metrics.Size(namespace, name, ptr.Deref(cluster.Spec.Size, 1), decided.Report) // The CRD has a default.
-	metrics.Restoring(namespace, name, decided.Report.IsPlanned(observed.Now))
+	metrics.Restoring(namespace, name, decided.Report.IsPlanned())
 	metrics.Paused(namespace, name, cluster.Spec.Paused)
 	metrics.Rollout(namespace, name, ptr.Deref(decided.Report.Rollout, v1alpha1.RolloutStatus{}))
 	metrics.OOMKills(namespace, name, observed.Members, observed.Now)

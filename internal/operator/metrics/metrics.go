@@ -25,7 +25,9 @@ var (
 		"Desired number of members. 0 while the cluster is hibernated; the current number if it cannot hibernate or is paused.")
 
 	restoring = newGauges("etcd_operator_cluster_restoring",
-		"1 while a cluster is down for an EtcdRestore, is starting after a restore or hibernation, or has no voter yet in a migration. 0 otherwise, and also if the restore is blocked, exceeds an hour or follows an outage, or the start exceeds five minutes.")
+		"1 while a cluster is down for an EtcdRestore, is starting after a restore or hibernation, or has no voter "+
+			"yet in a migration. 0 otherwise, and also if the restore makes no progress or follows an outage, or the "+
+			"start exceeds five minutes.")
 
 	rollout = newGauges("etcd_operator_cluster_rollout",
 		"1 for the phase of a cluster's pending or running change (WaitingForWindow, Queued or Active). Only with a maintenance window or a rollout limit.", "phase")

@@ -14,6 +14,8 @@ type ActiveRestore struct {
 	Name, Message string
 	// Failed is whether it has given up, Blocked whether it does not get on without a person.
 	Failed, Blocked bool
+	// ProgressedAt is when it last recorded progress, if it has.
+	ProgressedAt time.Time
 }
 
 // Problem is what a person has to do about it; none if it gets on.
@@ -29,17 +31,18 @@ func (r ActiveRestore) Problem() reporting.Problem {
 	return reporting.Problem{}
 }
 
-// longestRestore is for how long a restore may keep a cluster from serving before people are called.
-const longestRestore = time.Hour
-
-// IsPlanned is whether nobody is served since somebody has planned that: an EtcdRestore gives the cluster its data, or its members start again after that or after
-// hibernation, for which they have [startGracePeriod]. It is not if something is in the way, if a restore takes very long, or after an outage.
-func (r Report) IsPlanned(at time.Time) bool {
+// IsPlanned reports whether the cluster is unavailable as planned: an EtcdRestore gives it its data, or its members
+// start again after that or after hibernation. That is not so if something blocks it, or after an outage.
+func (r Report) IsPlanned() bool {
 	available, _ := r.Condition(v1alpha1.ConditionAvailable)
 	degraded, _ := r.Condition(v1alpha1.ConditionDegraded)
 	progress, _ := r.Condition(v1alpha1.ConditionProgressing)
-	outage := slices.ContainsFunc(r.Incidents, func(i v1alpha1.Incident) bool { return Lasts(i) && IsOutage(i) })
-	restores := r.Phase == v1alpha1.PhaseRestoring && at.Sub(available.LastTransitionTime.Time).Abs() < longestRestore
-	return (restores || available.Reason == v1alpha1.ReasonMigrating || progress.Reason == v1alpha1.ReasonWakingUp && available.Status == reporting.False) &&
-		!outage && degraded.Status != reporting.True
+	outage := slices.ContainsFunc(r.Incidents, func(i v1alpha1.Incident) bool {
+		return Lasts(i) && (IsOutage(i) || i.Reason == v1alpha1.ReasonOutageStalled)
+	})
+	// A change of the spec that waits for the restore does not hold it up.
+	hindered := degraded.Status == reporting.True && degraded.Reason != v1alpha1.ReasonRestoreInFlight
+	wakes := progress.Reason == v1alpha1.ReasonWakingUp && available.Status == reporting.False
+	planned := r.Phase == v1alpha1.PhaseRestoring || available.Reason == v1alpha1.ReasonMigrating || wakes
+	return planned && !outage && !hindered
 }

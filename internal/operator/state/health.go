@@ -102,7 +102,7 @@ func (v *View) Returns() bool {
 // Waking is whether the cluster has been woken from hibernation, or was given its data, a short while ago.
 func (v *View) Waking() bool {
 	before, _ := v.Cluster.Recorded.Condition(v1alpha1.ConditionProgressing)
-	woken := before.Reason == v1alpha1.ReasonWakingUp && v.Now.Sub(before.LastTransitionTime.Time) < v.wakeGracePeriod()
+	woken := before.Reason == v1alpha1.ReasonWakingUp && v.Now.Sub(before.LastTransitionTime.Time) < v.WakeGracePeriod()
 	return v.wakes() || woken && v.Cluster.Spec.Size > 0 && v.ClusterID != ""
 }
 

@@ -140,6 +140,8 @@ type Cluster struct {
 type Spec struct {
 	// Size is the number of members wanted; 0 hibernates, which is also what a restore asks for.
 	Size int
+	// Hibernates reports whether the user has set spec.size to 0.
+	Hibernates bool
 	// Restore is the EtcdRestore that holds the cluster: as long as it does, no member may run.
 	Restore string
 	// PinnedFor is the EtcdRestore that may still roll the cluster back, for which the earlier data of the members is kept. Until it is over,

@@ -34,8 +34,8 @@ func (v *View) LoadTime(pod Pod) time.Duration {
 	return time.Duration(size/loadRate) * time.Second
 }
 
-// wakeGracePeriod returns how long the members may take to start together.
-func (v *View) wakeGracePeriod() time.Duration {
+// WakeGracePeriod returns how long the members may take to start together.
+func (v *View) WakeGracePeriod() time.Duration {
 	var loading time.Duration
 	for i := range v.Members {
 		loading = max(loading, v.LoadTime(v.Members[i].Pod))

@@ -65,6 +65,8 @@ type summary struct {
 	RestartWarning string `json:"restartWarning,omitempty"`
 	// UpToDate is whether the operator has seen the spec as it is.
 	UpToDate bool `json:"upToDate"`
+	// OutageStalled reports whether the incident with that reason is open. No condition has it.
+	OutageStalled bool `json:"outageStalled,omitempty"`
 }
 
 // backupSummary is what status tells of a backup.
@@ -268,6 +270,9 @@ func summarize(cluster *v1alpha1.EtcdCluster, made []v1alpha1.EtcdBackup) summar
 		NextStep: nextStep(cluster), NewestBackup: newestBackup(cluster, made), Recovery: recoveryOf(cluster, made, time.Now()),
 		Conditions: append([]metav1.Condition{}, said.Conditions...), UpToDate: said.ObservedGeneration == cluster.Generation,
 		RestartWarning: catalog.Live(cluster).Settings().RestartWarning(),
+		OutageStalled: slices.ContainsFunc(said.Incidents, func(i v1alpha1.Incident) bool {
+			return i.Reason == v1alpha1.ReasonOutageStalled && i.EndedAt.IsZero()
+		}),
 	}
 }
 

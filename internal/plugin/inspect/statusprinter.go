@@ -192,6 +192,9 @@ func (s *summary) shownConditions() []metav1.Condition {
 // unhealthy members are mentioned separately.
 func (s *summary) problems() string {
 	var reasons []string
+	if s.OutageStalled {
+		reasons = append(reasons, v1alpha1.ReasonOutageStalled)
+	}
 	for _, c := range s.shownConditions() {
 		_, trouble := incident.TroubleOf(c.Reason)
 		bad := condition.IsProblem(c) && c.Reason != v1alpha1.ReasonCreating
@@ -249,6 +252,9 @@ func (s *summary) trouble() (worst incident.Trouble, found bool) {
 		if is && trouble.Class != incident.ClassBackup && (!found || !worst.Severity.AtLeast(trouble.Severity)) {
 			worst, found = trouble, true
 		}
+	}
+	if s.OutageStalled && !found {
+		return incident.TroubleOf(v1alpha1.ReasonOutageStalled)
 	}
 	return worst, found
 }

@@ -22,7 +22,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 	held.Cluster.Spec.Size, held.Cluster.Spec.Restore = 0, "undo"
 	later, follows := held, held
 	later.Now = held.Now.Add(2 * time.Hour)
-	later.Cluster.Recorded.Conditions = []reporting.Condition{{Type: v1alpha1.ConditionAvailable, Status: reporting.False, LastTransitionTime: metav1.NewTime(held.Now)}}
+	later.Cluster.Recorded = decision.Decide(held).Report
 	follows.Cluster.Recorded.Incidents = []v1alpha1.Incident{{Number: 1, Reason: v1alpha1.ReasonQuorumLost, StartedAt: reporting.TimeTo(held.Now), Times: 1}}
 	for name, c := range map[string]struct {
 		o         state.Observation
@@ -45,7 +45,7 @@ func TestARestoreThatDoesNotGetOn(t *testing.T) {
 	} {
 		c.o.Cluster.ActiveRestore = c.restoring
 		report, said := decision.Decide(c.o).Report, map[string]reporting.Condition{}
-		if planned := name == "they come" || name == "it is held"; report.IsPlanned(c.o.Now) != planned {
+		if planned := name == "they come" || name == "it is held"; report.IsPlanned() != planned {
 			t.Errorf("%s: people are called: %v", name, planned)
 		}
 		for _, condition := range report.Conditions {
@@ -93,7 +93,7 @@ func TestMembersThatStartAgain(t *testing.T) {
 				}
 			}
 			report := decision.Decide(later).Report
-			if planned := report.IsPlanned(later.Now); planned != c.planned {
+			if planned := report.IsPlanned(); planned != c.planned {
 				t.Errorf("%s, after %s, %s: planned is %v: %+v", stopped, c.after, c.problem.Reason, planned, report.Conditions)
 			}
 			if c.after == 0 {

@@ -254,7 +254,8 @@ var remedies = map[reporting.Reason]string{
 func countOutage(i *v1alpha1.Incident, old, now state.Report, over bool, at time.Time) {
 	stopsWrites := func(r state.Report) (since time.Time, stops bool) {
 		c, _ := r.Condition(v1alpha1.ConditionAvailable)
-		return c.LastTransitionTime.Time, c.Status == reporting.False && c.Reason == i.Reason || state.IsOutage(*i) && isOut(r)
+		causes := c.Status == reporting.False && (c.Reason == i.Reason || i.Reason == v1alpha1.ReasonOutageStalled)
+		return c.LastTransitionTime.Time, causes || (state.IsOutage(*i) && isOut(r))
 	}
 	from, stopped := stopsWrites(old)
 	if _, stops := stopsWrites(now); !stopped || stops && !over {

@@ -88,8 +88,9 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportVersion(v, &r)
 	reportFinalBackup(v, p, &r)
 	r.Phase = phase(v, r, p)
-	r.Incidents = trackIncidents(old, withBackupFailures(v, withoutExpectedProblems(v, r)), v.Cluster.Spec.Size, v.Now)
 	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
+	failures := withBackupFailures(v, withStalledOutage(v, withoutExpectedProblems(v, r)))
+	r.Incidents = trackIncidents(old, failures, v.Cluster.Spec.Size, v.Now)
 	return keepFigures(r, old, v.Now, v.FleetSize)
 }
 

@@ -129,7 +129,7 @@ func TestJoin_AddsTheFirstMemberAfterTheBackup(t *testing.T) {
 			}
 			steps = append(steps, action.Describe().Step)
 		}
-		if fmt.Sprint(steps) != c.steps || len(decided.Report.Incidents) > 0 || !decided.Report.IsPlanned(o.Now) {
+		if fmt.Sprint(steps) != c.steps || len(decided.Report.Incidents) > 0 || !decided.Report.IsPlanned() {
 			t.Errorf("with %+v: steps %v, want %s; incidents %v", c.backup, steps, c.steps, decided.Report.Incidents)
 		}
 	}
