@@ -41,6 +41,7 @@ func (r *Reader) ActiveRestore(ctx context.Context, c resources.Cluster) (state.
 		Name: name, Message: said.Condition().Message, Failed: said.Phase == v1alpha1.RestorePhaseFailed,
 		Blocked: slices.Contains([]reporting.Reason{v1alpha1.ReasonRestoreBlocked, v1alpha1.ReasonRestoreFailed}, said.Condition().Reason),
 	}
+	active.ProgressedAt = reporting.TimeOf(said.ProgressedAt)
 	if waits := said.Phase == v1alpha1.RestorePhasePending || said.Phase == ""; waits && restore.Spec.BackupRef.Name != "" {
 		trouble, err := r.backupTrouble(ctx, c.Namespace, restore.Spec.BackupRef.Name)
 		if err != nil {
