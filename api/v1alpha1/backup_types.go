@@ -195,6 +195,11 @@ type ArchiveStatus struct {
 	// +optional
 	Store string `json:"store,omitempty"`
 
+	// Base is the name of the current base backup.
+	// +kubebuilder:validation:MaxLength=512
+	// +optional
+	Base string `json:"base,omitempty"`
+
 	// Revision is the last revision in the store.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`

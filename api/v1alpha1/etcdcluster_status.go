@@ -409,6 +409,11 @@ type DrillStatus struct {
 	// +optional
 	Seconds int64 `json:"seconds,omitempty"`
 
+	// Corrupt is the name in the store of the backup or base backup that the drill found corrupt.
+	// +kubebuilder:validation:MaxLength=512
+	// +optional
+	Corrupt string `json:"corrupt,omitempty"`
+
 	// Message describes the result, or the cause of a failure.
 	// +kubebuilder:validation:MaxLength=32768
 	// +optional

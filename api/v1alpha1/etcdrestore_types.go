@@ -256,6 +256,12 @@ type EtcdRestoreStatus struct {
 	// +optional
 	Verdict string `json:"verdict,omitempty"`
 
+	// Corrupt is the name in the store of a backup that was found corrupt. For a base backup of the archive, that
+	// includes the changes after it.
+	// +kubebuilder:validation:MaxLength=512
+	// +optional
+	Corrupt string `json:"corrupt,omitempty"`
+
 	// NotCompared is why the restore continued without verifying the restored data.
 	// +kubebuilder:validation:MaxLength=4096
 	// +optional

@@ -465,7 +465,8 @@ const (
 	//
 	// On an EtcdRestore: The cluster has the data of the backup. The message says whether you need to confirm the restore.
 	ReasonRestored = "Restored"
-	// The test restore did not match the cluster's data. Do not rely on this backup.
+	// The test restore did not match the cluster's data, or a drill has found the backup corrupt.
+	// Do not rely on this backup.
 	ReasonContentDiffers = "ContentDiffers"
 	// The backup is no longer in the store: take a new one. If the data returns, the operator verifies it again. See docs/reference/backups.md#missing-backups.
 	//

@@ -1210,6 +1210,11 @@ spec:
                       unset if the drill restores the continuous archive.
                     maxLength: 63
                     type: string
+                  corrupt:
+                    description: Corrupt is the name in the store of the backup or
+                      base backup that the drill found corrupt.
+                    maxLength: 512
+                    type: string
                   endedAt:
                     description: EndedAt is when it ended.
                     format: date-time

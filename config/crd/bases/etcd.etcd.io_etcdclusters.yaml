@@ -5315,6 +5315,9 @@ spec:
                 description: Archive is how far the continuous archive is known to
                   reach.
                 properties:
+                  base:
+                    maxLength: 512
+                    type: string
                   clusterID:
                     maxLength: 32
                     type: string
@@ -5391,6 +5394,9 @@ spec:
                       backup:
                         maxLength: 63
                         type: string
+                      corrupt:
+                        maxLength: 512
+                        type: string
                       endedAt:
                         format: date-time
                         type: string
@@ -5423,6 +5429,9 @@ spec:
                     properties:
                       backup:
                         maxLength: 63
+                        type: string
+                      corrupt:
+                        maxLength: 512
                         type: string
                       endedAt:
                         format: date-time

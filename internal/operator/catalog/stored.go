@@ -27,7 +27,7 @@ func Stored(ctx context.Context, r *kube.Reader, cluster *v1alpha1.EtcdCluster) 
 		if b := cluster.Spec.Backup; b != nil && b.Continuous != nil {
 			return state.Stored{} // It may have archived for months, until a restore stopped the members. A backup alone would lack all since.
 		}
-	case archived.Reason == v1alpha1.ReasonArchiveDataMissing:
+	case archived.Reason == v1alpha1.ReasonArchiveDataMissing, ArchiveIsCorrupt(cluster):
 		// Only backups can be restored.
 	default:
 		stored.Archived = true

@@ -5334,6 +5334,9 @@ spec:
                 description: Archive is how far the continuous archive is known to
                   reach.
                 properties:
+                  base:
+                    maxLength: 512
+                    type: string
                   clusterID:
                     maxLength: 32
                     type: string
@@ -5410,6 +5413,9 @@ spec:
                       backup:
                         maxLength: 63
                         type: string
+                      corrupt:
+                        maxLength: 512
+                        type: string
                       endedAt:
                         format: date-time
                         type: string
@@ -5442,6 +5448,9 @@ spec:
                     properties:
                       backup:
                         maxLength: 63
+                        type: string
+                      corrupt:
+                        maxLength: 512
                         type: string
                       endedAt:
                         format: date-time

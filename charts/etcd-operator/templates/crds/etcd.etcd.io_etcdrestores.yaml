@@ -722,6 +722,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              corrupt:
+                description: |-
+                  Corrupt is the name in the store of a backup that was found corrupt. For a base backup of the archive, that
+                  includes the changes after it.
+                maxLength: 512
+                type: string
               dataTime:
                 description: DataTime is when the restored data was backed up or imported,
                   or a time at which its archive shows it to have been current. For

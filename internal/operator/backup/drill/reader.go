@@ -101,6 +101,9 @@ func drillsBlockedBy(c resources.Cluster) string {
 		return "the cluster has not been bootstrapped yet"
 	case c.Archives() && catalog.AwaitingDrill(c.EtcdCluster) == "" && !meta.IsStatusConditionTrue(c.Status.Conditions, v1alpha1.ConditionArchived):
 		return "the continuous archive is lagging or was just enabled: see the Archived condition"
+	case catalog.AwaitingDrill(c.EtcdCluster) == "" && catalog.ArchiveIsCorrupt(c.EtcdCluster):
+		// Its start would overwrite the finding before the archiver has acted on it.
+		return "the last drill has found the continuous archive corrupt, and it has no new base backup yet"
 	}
 	return ""
 }
@@ -154,6 +157,7 @@ func (r *Reader) restoreOfDrill(ctx context.Context, live *v1alpha1.EtcdCluster,
 	drill.Completed = status.Phase == v1alpha1.RestorePhaseCompleted && status.NotCompared == "" // A drill is made to compare.
 	drill.Failed = status.Phase.Finished() && !drill.Completed
 	drill.Revision, drill.Keys = status.Revision, status.Keys
+	drill.Corrupt = status.Corrupt
 	if complete := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionComplete); complete != nil {
 		drill.Compared, drill.Message = complete.LastTransitionTime.Time, complete.Message
 	}

@@ -83,6 +83,8 @@ type Drill struct {
 	Completed, Failed bool
 	Compared          time.Time
 	Revision, Keys    int64
+	// Corrupt is the backup or base backup that an agent has found corrupt, or empty.
+	Corrupt string
 	// Message is what its restore says, or the cluster as long as there is no restore.
 	Message string
 }
@@ -243,11 +245,13 @@ func (o Observation) checkDrill(d *Decision) {
 			d.Status.DrillSucceededAt, d.Status.DrillTook, d.Status.DrillRevision = reporting.TimeTo(o.Now), &metav1.Duration{Duration: took}, seen.Revision
 		}
 		run.Keys, run.Revision, run.Seconds = new(seen.Keys), seen.Revision, seconds(took)
+		run.Corrupt = seen.Corrupt // An earlier base backup has stood in for it.
 		o.recordEnd(d, seen.Chosen, run, Succeeded,
 			fmt.Sprintf("Restored %s into a temporary cluster in %s, and verified %s at revision %d",
 				seen.source(), took.Round(time.Second), reporting.Keys(seen.Keys), seen.Revision))
 		d.End = !seen.Terminating
 	case seen.Failed:
+		run.Corrupt = seen.Corrupt
 		o.recordEnd(d, seen.Chosen, run, Failed, fmt.Sprintf("Failed to restore %s: %s", seen.source(), seen.Message))
 		d.End = !seen.Terminating
 	case seen.Terminating:
