@@ -68,6 +68,7 @@ func run() int {
 	code := 0
 	if err != nil {
 		code, result = 1, task.Result{Problem: errtext.Line(err), Unstored: agent.Unstored(t.Kind, err)}
+		result.Corrupt = agent.CorruptBackup(err)
 		var final *agent.FinalError
 		if errors.As(err, &final) {
 			code, result.Differs, result.Retained, result.Compacted = task.ExitFinal, final.Differs, final.Retained, final.Compacted

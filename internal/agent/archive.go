@@ -80,6 +80,7 @@ func (a Agent) archive(ctx context.Context, s objectstore.Store, t task.Task) er
 	r.follow, err = archive.New(connect, s, archive.Options{
 		Cluster: cluster(t), Recipients: t.Recipients, Operator: t.OperatorVersion, Base: r.base, Reach: r.reach,
 		FlushEvery: t.Archive.FlushInterval, FlushBytes: t.Archive.SegmentSize, BaseAge: t.Archive.BaseEvery,
+		CorruptBase: t.Archive.CorruptBase, Unrestorable: t.Archive.Unrestorable,
 		Snapshots: stream.Snapshots{Connect: r.connectMember, Space: a.scratchSpace(), Memory: t.Memory},
 	})
 	if err != nil {

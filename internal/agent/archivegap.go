@@ -62,6 +62,7 @@ func (g *gapFinder) answer(status func() archive.Status, pruneError func() strin
 			return
 		}
 		said := task.Archived{EtcdID: now.EtcdID, Revision: now.Revision, Until: now.Current, GapFrom: found.From, GapUntil: found.Until, Problem: problem}
+		said.Base = now.Base
 		if now.Revision > 0 {
 			said.Backlog = max(0, now.ClusterRevision-now.Revision)
 		}

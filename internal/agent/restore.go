@@ -47,6 +47,7 @@ var errNoRestore = errors.New("the task has no restore settings: the agent image
 // checks that the data can fit on its volume.
 func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (task.Result, error) {
 	checked := &task.Checked{}
+	corrupt := ""
 	err := a.withRestoreSource(ctx, s, t, func(from *restoreSource) error {
 		if t.Restore.TimeOnly && from.since != nil {
 			checked.Time = from.since.CurrentUntil()
@@ -60,6 +61,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 			return err
 		}
 		from.baseIsGood, checked.Time = true, from.since.CurrentUntil()
+		corrupt = from.since.CorruptBase
 		if t.Restore.Latest && from.since.Target.IsLast() {
 			checked.Target = from.since.Last
 		}
@@ -69,7 +71,7 @@ func (a Agent) check(ctx context.Context, s objectstore.Store, t task.Task) (tas
 	if err != nil {
 		return task.Result{}, err
 	}
-	return task.Result{Checked: checked}, nil
+	return task.Result{Checked: checked, Corrupt: corrupt}, nil
 }
 
 // checkBase reads the backup through, and refuses protected data if refuseAuth is set.
@@ -246,7 +248,7 @@ func (a Agent) withRestoreSource(ctx context.Context, s objectstore.Store, t tas
 		var differs *snapshot.DiffersError
 		switch {
 		case from.since == nil || from.baseIsGood:
-			return classifyError(err)
+			return classifyError(from.markCorrupt(err))
 		case errors.As(err, &differs):
 			damaged[from.base.Name] = differs
 		case errors.Is(err, snapshot.ErrFilled): // By an earlier try, which found this base damaged.
@@ -274,7 +276,7 @@ func base(ctx context.Context, s objectstore.Store, t task.Task, damaged map[str
 		recovery, err = latest(ctx, s, t, plan)
 	case target.IsLast():
 		m, err := load(ctx, s, t)
-		return m, nil, cmp.Or(err, m.CheckVersion(t.Restore.EtcdVersion))
+		return m, nil, cmp.Or(snapshot.MarkCorrupt(t.Name, err), m.CheckVersion(t.Restore.EtcdVersion))
 	default:
 		recovery, err = plan(target)
 	}

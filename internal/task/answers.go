@@ -27,6 +27,8 @@ type Archived struct {
 	EtcdID   string    `json:"etcdID,omitempty"`
 	Revision int64     `json:"revision,omitempty"`
 	Until    time.Time `json:"until,omitzero"`
+	// Base is the name of the current base backup.
+	Base string `json:"base,omitempty"`
 	// Backlog is how many later revisions the cluster has. NoSnapshot is why a watch has to read a large backlog.
 	Backlog    int64  `json:"backlog,omitempty"`
 	NoSnapshot string `json:"noSnapshot,omitempty"`

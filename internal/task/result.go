@@ -17,6 +17,8 @@ type Result struct {
 	Problem string `json:"problem,omitempty"`
 	// Differs is whether it failed since the backup is not what it ought to be.
 	Differs bool `json:"differs,omitempty"`
+	// Corrupt is the name of a backup that a restore has found corrupt. It may have continued with an earlier base.
+	Corrupt string `json:"corrupt,omitempty"`
 	// Retained is whether it failed since the store was told to keep what is to be deleted.
 	Retained bool `json:"retained,omitempty"`
 	// Compacted is whether it failed since what is to be compared was compacted meanwhile.

@@ -140,6 +140,10 @@ type Archiving struct {
 	// KeepFor is how far back moments can be recovered, and BaseEvery how often a backup is made that recoveries begin with.
 	KeepFor   time.Duration `json:"keepFor"`
 	BaseEvery time.Duration `json:"baseEvery"`
+	// CorruptBase is a base backup to replace if it is the current one. Unrestorable reports that the archive cannot be
+	// restored until then.
+	CorruptBase  string `json:"corruptBase,omitempty"`
+	Unrestorable bool   `json:"unrestorable,omitempty"`
 }
 
 // MostHashed is the largest data, in bytes, that members are asked to hash by schedule, or for a backup. They serve nobody meanwhile, see

@@ -38,6 +38,8 @@ func (r *run) wantsBase(now time.Time) bool {
 	o := r.a.options
 	// The clock may have been ahead when the last one was made.
 	old := r.flushed > r.base.lastRevision && now.Sub(r.base.ended).Abs() >= o.BaseAge
+	// A corrupt base is replaced like an old one.
+	old = old || (o.CorruptBase != "" && r.base.backup == o.CorruptBase)
 	return (old || r.renewBase || r.a.renew.Load() || r.sinceBase >= o.BaseBytes) && !r.basing && r.nextBase == nil && !now.Before(r.baseAfter)
 }
 

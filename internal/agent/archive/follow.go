@@ -44,6 +44,9 @@ type Options struct {
 	// A new base is made when the segments since the last one have BaseBytes, or when it is as old as BaseAge and there are any.
 	BaseBytes int64
 	BaseAge   time.Duration
+	// CorruptBase is replaced if it is the current base. With Unrestorable, Status.Missing is set until then.
+	CorruptBase  string
+	Unrestorable bool
 	// Snapshots is the source for a large backlog. Without scratch space, the history ends if the archiver has not gained for GainWithin.
 	Snapshots  stream.Snapshots
 	GainWithin time.Duration
@@ -175,6 +178,9 @@ func (a *Archiver) Status() Status {
 	status := a.status
 	if status.Base == a.rejectedBase && status.Missing == nil {
 		status.Missing = a.rejected
+	}
+	if a.options.Unrestorable && status.Base == a.options.CorruptBase && status.Missing == nil {
+		status.Missing = fmt.Errorf("a drill has found the base backup %s, or a change after it, corrupt", status.Base)
 	}
 	var errs []error
 	for kind := range problemKinds {

@@ -51,6 +51,8 @@ type Recovery struct {
 	Exact bool
 	// SkippedBases says which later bases would have done and why they do not: the store has not kept them as they were.
 	SkippedBases []string
+	// CorruptBase is the name of the newest of them that is corrupt, if there is one.
+	CorruptBase string
 
 	segments []segment
 	// idleUntil is the end of the segments without changes that follow the target revision. changedBy is the end of the first
@@ -117,6 +119,7 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 	}
 	var lost, damaged []string
 	misdated, laterVersion := "", ""
+	corrupt := ""
 	for _, h := range slices.Backward(all) {
 		for _, b := range slices.Backward(h.bases) {
 			chain := h.chain(b)
@@ -132,11 +135,15 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			if err == nil {
 				err = check(ctx, s, m)
 			}
+			if corrupt == "" && snapshot.IsCorrupt(err) {
+				corrupt = b.backup
+			}
 			var differs *snapshot.DiffersError
 			switch {
 			case err == nil:
 				found := t.recovery(h, m, chain)
 				found.SkippedBases = damaged
+				found.CorruptBase = corrupt
 				return found, nil
 			case errors.Is(err, snapshot.ErrNoBackup):
 				lost = append(lost, b.backup)
@@ -155,6 +162,9 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 	err = unrecoverable(available(all)+misdated+laterVersion, lost, damaged)
 	if len(lost)+len(damaged)+len(misdated+laterVersion) == 0 {
 		err = cmp.Or(inEarlierArchive(ctx, s, c, t), err)
+	}
+	if corrupt != "" {
+		err = &snapshot.CorruptError{Backup: corrupt, Err: err}
 	}
 	return Recovery{}, err
 }

@@ -122,14 +122,14 @@ func (a ArchiveAnswer) Status(cluster *v1alpha1.EtcdCluster) *v1alpha1.ArchiveSt
 		return recorded
 	}
 	next := &v1alpha1.ArchiveStatus{
-		ClusterID: a.EtcdID, Revision: a.Revision, Store: a.store,
+		ClusterID: a.EtcdID, Revision: a.Revision, Store: a.store, Base: a.Base,
 		CompleteUntil: new(metav1.NewTime(a.Until).Rfc3339Copy()), ObservedAt: new(metav1.NewTime(a.at).Rfc3339Copy()),
 	}
 	if end := a.gap().Until; !end.IsZero() {
 		next.LastGapEnd = new(metav1.NewTime(end).Rfc3339Copy())
 	}
 	same := recorded != nil && recorded.ClusterID == next.ClusterID && recorded.Revision == next.Revision && recorded.CompleteUntil.Equal(next.CompleteUntil) &&
-		recorded.LastGapEnd.Equal(next.LastGapEnd) && recorded.Store == next.Store
+		recorded.LastGapEnd.Equal(next.LastGapEnd) && recorded.Store == next.Store && recorded.Base == next.Base
 	if same && (!a.quorumLost || catalog.ObservedSinceQuorumLoss(cluster)) {
 		return recorded
 	}

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/catalog"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
@@ -37,6 +38,7 @@ func Deployment(c resources.Cluster, agents jobs.Agents) (*appsv1.Deployment, er
 		FlushInterval: continuous.FlushInterval.Duration, SegmentSize: continuous.SegmentSize.Value(),
 		KeepFor: continuous.KeepFor.Duration + restoreTakes, BaseEvery: continuous.BaseEvery.Duration,
 	}
+	agent.Task.Archive.CorruptBase, agent.Task.Archive.Unrestorable = catalog.CorruptBase(c.EtcdCluster)
 	if spec.Encryption != nil {
 		agent.Task.Recipients = spec.Encryption.Recipients
 	}
