@@ -85,7 +85,10 @@ func (r *Reconciler) Plan(ctx context.Context, name client.ObjectKey) (*reconcil
 
 // Watch implements [reconcile.Controller].
 func (r *Reconciler) Watch(b *builder.Builder, from reconcile.Sources) {
-	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(reconcile.FinalizerChanges())).
+	foundCorrupt := reconcile.OnUpdate(func(before, now *v1alpha1.EtcdBackup) bool {
+		return catalog.Corruption(before) != catalog.Corruption(now)
+	})
+	b.For(&v1alpha1.EtcdBackup{}, builder.WithPredicates(predicate.Or(reconcile.FinalizerChanges(), foundCorrupt))).
 		Owns(&batchv1.Job{}).
 		Watches(&v1alpha1.EtcdCluster{}, backupsOf(from), builder.WithPredicates(concernsBackups())).
 		Watches(&v1alpha1.EtcdBackup{}, ownersOfFailedJobs(from), builder.WithPredicates(succeeds())).

@@ -97,6 +97,7 @@ func (r *Reader) Observe(ctx context.Context, backup *v1alpha1.EtcdBackup) (Obse
 	observed.Recovering = isRecovering(cluster, backup, observed.Now)
 	observed.Replaced, observed.StoreLeft, observed.MovedStoreAdvice = isReplaced(built), built.HasLeftStore(), built.MovedStoreAdvice()
 	observed.ClusterProblem, observed.Doubt = catalog.ClusterProblem(backup, built.Cluster), doubt(backup, built.Cluster)
+	observed.Corruption = reporting.Brief(catalog.Corruption(backup))
 	if observed.StoreProblem = notShared; notShared.IsZero() {
 		observed.StoreProblem = catalog.StoreProblem(ctx, r.Reader, built, neededKeys(built))
 	}

@@ -48,6 +48,8 @@ type Observation struct {
 	Path string
 	// Doubt is why it may have wrong data although it is what its member had; empty if nothing says so.
 	Doubt string
+	// Corruption describes how a drill has found it corrupt; empty if none has.
+	Corruption string
 	// CRDTerminating reports that the EtcdBackup may only be deleted because a CRD is.
 	CRDTerminating bool
 	// RecoveryPoint reports whether the recovery of its cluster relies on this backup, so that it is probed periodically.

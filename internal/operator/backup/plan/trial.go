@@ -17,6 +17,9 @@ func (o Observation) verify(d *Decision) {
 	o.removeAgent(d, task.Backup)
 	o.removeAgent(d, task.Inspect)
 	switch {
+	case o.Corruption != "":
+		o.endAgents(d, task.Verify)
+		o.conclude(d, reporting.False, v1alpha1.ReasonContentDiffers, o.Corruption)
 	case o.Doubt != "" && o.Recorded.Condition(v1alpha1.ConditionVerified).Status != reporting.False:
 		o.endAgents(d, task.Verify) // It would only compare the backup with what that member had.
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonMemberWasWrong, o.Doubt)

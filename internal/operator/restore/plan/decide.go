@@ -25,6 +25,7 @@ func Decide(o Observation) Decision {
 	d := &Decision{Report: o.Recorded}
 	d.Report.ObservedGeneration = o.Generation
 	o.decide(d)
+	o.recordCorruption(&d.Report)
 	o.reportAPIError(d)
 	o.giveUp(d)
 	o.releaseVolumes(d)
