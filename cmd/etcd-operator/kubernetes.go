@@ -9,6 +9,8 @@ import (
 
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
 // kubernetes is how the API server is reached.
@@ -18,6 +20,7 @@ func kubernetes() (*rest.Config, error) {
 		return nil, fmt.Errorf("cannot connect to the API server (in a pod, mount a ServiceAccount token; elsewhere, set KUBECONFIG): %w", err)
 	}
 	withoutProxy(config)
+	config.WarningHandlerWithContext = kube.WarningFunc(kube.LogWarning)
 	return config, nil
 }
 

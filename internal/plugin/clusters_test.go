@@ -68,7 +68,8 @@ users: [{name: a, user: {auth-provider: {name: oidc, config: {client-id: kuberne
 	if err != nil {
 		t.Fatal(err)
 	}
-	if k.Namespace != "shop" || k.Config.QPS < 50 || k.Config.WarningHandler == nil {
-		t.Errorf("namespace %s, %g requests a second, warnings go to %v", k.Namespace, k.Config.QPS, k.Config.WarningHandler)
+	warnings := k.Config.WarningHandlerWithContext
+	if k.Namespace != "shop" || k.Config.QPS < 50 || warnings == nil {
+		t.Errorf("namespace %s, %g requests a second, warnings go to %v", k.Namespace, k.Config.QPS, warnings)
 	}
 }

@@ -32,5 +32,6 @@ var _ = Describe("The cluster chart", Label("create"), func() {
 			return err
 		})
 		Expect(run(context.Background(), "http://127.0.0.1:23790", "get", "key")).To(ContainSubstring("value"), "the sidecar forwards to etcd")
+		k.Plugin("plan shop-etcd") // It reads the Endpoints of the headless Service, which must cause no warning.
 	})
 })

@@ -204,6 +204,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 			l.WaitServerName("demo", pod.Status.PodIP, "etcd.example.com", patience)
 		}
 		l.settled(3)
+		l.CheckQuiet(patience)
 		l.untouched(pods)
 
 		By("hibernating")
@@ -222,6 +223,7 @@ var _ = Describe("A cluster in use", Label("life"), func() {
 			}
 			return err
 		})
+		l.CheckQuiet(patience)
 		l.Plugin("wake demo")
 		l.finish(3)
 		Expect(l.ids).To(HaveLen(3), "the members have to stay the same three")

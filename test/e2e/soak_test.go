@@ -193,6 +193,7 @@ func (c *soakedCluster) check() {
 	c.workload.Finish()
 	c.checkOutages(result.Outages)
 	c.workload.Disconnect()
+	c.CheckQuiet(soakPatience)
 	passed = true
 }
 

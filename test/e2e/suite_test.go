@@ -11,6 +11,7 @@ import (
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
+	"github.com/onsi/ginkgo/v2/types"
 	. "github.com/onsi/gomega"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/e2e/results"
@@ -56,6 +57,13 @@ var _ = BeforeEach(func() {
 		if guarantee.ViolatedIn(earlier.Failure.Message) {
 			Fail(earlier.Failure.Message)
 		}
+	}
+})
+
+// Each spec must leave its namespaces quiet. This runs before the cleanups, which stop what the spec has started.
+var _ = AfterEach(func() {
+	if CurrentSpecReport().State == types.SpecStatePassed {
+		live.CheckAllQuiet(patience)
 	}
 })
 

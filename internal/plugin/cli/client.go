@@ -62,7 +62,7 @@ func (c *Kubeconfig) Connect() (*Client, error) {
 	// With client-go's own limit, plans and the deletion of many EtcdBackups take minutes.
 	config.QPS, config.Burst = 300, 300
 	// Warnings of the webhook and of admission policies are shown to the person who runs the command.
-	config.WarningHandler = rest.NewWarningWriter(standardError(), rest.WarningWriterOptions{Deduplicate: true})
+	config.WarningHandlerWithContext = printWarnings(standardError())
 	k := &Client{Config: config, Notes: standardError()}
 	if k.Namespace, k.NamespaceGiven, err = c.ToRawKubeConfigLoader().Namespace(); err != nil {
 		return nil, err

@@ -50,9 +50,10 @@ type Kubernetes struct {
 	// User and Password, if set, are the login of its etcd clients.
 	User, Password string
 
-	// clusterAdmin and kubeconfig are set in a strict namespace.
+	// clusterAdmin, kubeconfig and monitor are set in a strict namespace.
 	clusterAdmin *Kubernetes
 	kubeconfig   string
+	monitor      *monitor
 }
 
 // Connect connects to the running cluster and makes a namespace for the test, which goes when the test ends.
@@ -68,6 +69,7 @@ func Connect(t testing.TB) *Kubernetes {
 		}
 		k.Stability = watcher.Check(t, k.Namespace)
 		k.clusterAdmin.Stability = k.Stability
+		k.startMonitor()
 	}
 	return k
 }
@@ -78,6 +80,8 @@ func (k *Kubernetes) LoseNamespace() *Kubernetes {
 	k.AsClusterAdmin().DeleteAndWait(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: k.Namespace}}, 3*time.Minute)
 	next := connectTo(k.T, k.Namespace)
 	next.Stability = k.Stability
+	next.monitor = k.monitor
+	next.AsClusterAdmin().monitor = k.monitor
 	return next
 }
 

@@ -26,6 +26,9 @@ func (k *Kubernetes) TryShell(line string) (string, error) {
 		command.Env = append(command.Environ(), "KUBECONFIG="+k.kubeconfig)
 	}
 	output, err := command.CombinedOutput()
+	if k.monitor != nil {
+		k.monitor.recordWarnings(string(output))
+	}
 	return string(output), err
 }
 
