@@ -34,6 +34,9 @@ const (
 	AnnotationStart = "etcd.etcd.io/start"
 	// AnnotationRestartHash stands for what the user asked of a member, without what can be changed on a running pod.
 	AnnotationRestartHash = "etcd.etcd.io/restart-hash"
+	// AnnotationCreatedFrom is, on a pod that is labeled with a later revision of its StatefulSet, the revision from
+	// which it was created.
+	AnnotationCreatedFrom = "etcd.etcd.io/created-from"
 	// AnnotationDefragments is, on a pod, how many megabytes have to be free in the database for etcd to defragment it when it starts; and on a
 	// StatefulSet the same of its next pod. The kubelet reads it whenever it starts the container.
 	AnnotationDefragments = "etcd.etcd.io/defragment-at-start"

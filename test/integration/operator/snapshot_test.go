@@ -84,6 +84,7 @@ func essence(object client.Object) string {
 		for _, name := range []string{naming.AnnotationAppliedHash, naming.AnnotationRetry, "pv.kubernetes.io/bind-completed"} {
 			delete(annotations, name)
 		}
+		delete(annotations, naming.AnnotationCreatedFrom) // It is the hash of a template, which covers the UID too.
 		// Compaction stays off if mode Disabled is removed from the spec.
 		delete(annotations, naming.AnnotationDefaultCompaction)
 		if _, recorded := annotations[naming.AnnotationSince36]; recorded {

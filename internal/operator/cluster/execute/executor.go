@@ -16,7 +16,6 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration"
 	migrationplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
-	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls"
 	tlsplan "github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/tls/plan"
@@ -107,7 +106,7 @@ func joinFailures(errs []error) error {
 func (w *Executor) do(ctx context.Context, o observe.Observed, action state.Action) error {
 	switch step := action.(type) {
 	case plan.ApplyObject:
-		return w.applyObject(ctx, o.Desired, step)
+		return w.applyObject(ctx, o, step)
 	case plan.ApplyMember:
 		return w.flushAndApplyMember(ctx, o, step)
 	case plan.AdoptObject:
@@ -186,9 +185,10 @@ func (w *Executor) doInEtcd(ctx context.Context, o observe.Observed, action stat
 	return fmt.Errorf("unknown action %T", action)
 }
 
-func (w *Executor) applyObject(ctx context.Context, c resources.Cluster, step plan.ApplyObject) error {
+func (w *Executor) applyObject(ctx context.Context, o observe.Observed, step plan.ApplyObject) error {
+	c := o.Desired
 	if object := observe.WithUserMetadata(step.Kind); object != nil {
-		return w.updateMetadata(ctx, c, step.Name, object)
+		return w.updateMetadata(ctx, o, step.Name, object)
 	}
 	for _, object := range c.Objects() {
 		if object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name {

@@ -30,7 +30,7 @@ func workloadEdits(live, wanted *appsv1.StatefulSet) (resources.Edits, error) {
 // the next pod in the same way.
 func hasRevertedEdits(pod *corev1.Pod, set *appsv1.StatefulSet) bool {
 	newest := set.Status.UpdateRevision
-	if newest == "" || pod.Labels[appsv1.ControllerRevisionHashLabelKey] == newest {
+	if newest == "" || createdFrom(pod) == newest {
 		return false
 	}
 	template := &set.Spec.Template.Spec

@@ -52,7 +52,7 @@ func (r *Reader) members(ctx context.Context, c resources.Cluster, held inventor
 			compareTemplate(&m.Pod, pod, &held.Workloads[i], r.Now())
 		}
 		placed[m.Name] = pod.Spec.NodeName != "" && m.Pod.MemberHash == wantedHash
-		if unpulled[m.Name] && newest != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] != newest {
+		if unpulled[m.Name] && newest != "" && createdFrom(pod) != newest {
 			m.Pod.MemberHash = ""
 		}
 		m.Pod.Overdue = kube.Overdue(pod, r.Now())
@@ -108,19 +108,26 @@ const annotationRestarted = "kubectl.kubernetes.io/restartedAt"
 // StatefulSet asks for, if it was made from that. And it is outdated if somebody has asked for a restart since it was made.
 func compareTemplate(observed *state.Pod, pod *corev1.Pod, workload *appsv1.StatefulSet, now time.Time) {
 	template, revision := workload.Spec.Template.Annotations, workload.Status.UpdateRevision
-	newest := revision != "" && pod.Labels[appsv1.ControllerRevisionHashLabelKey] == revision
+	newest := revision != "" && createdFrom(pod) == revision
 	observed.Mutated = newest && (observed.MemberHash == "" || !slices.Equal(directSettings(&pod.Spec), directSettings(&workload.Spec.Template.Spec)))
 	if observed.MemberHash == "" && newest {
 		observed.MemberHash, observed.RestartHash = template[naming.AnnotationMemberHash], template[naming.AnnotationRestartHash]
 	}
-	wish := template[annotationRestarted]
-	asked, err := time.Parse(time.RFC3339, wish)
-	// The time alone does not tell: it is by the clock of who asked, and one that is ahead would have the new pod restarted as well.
-	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
+	asked, pending := requestedRestart(pod, workload)
 	observed.Edited = hasRevertedEdits(pod, workload)
-	if err == nil && !fulfilled && !asked.After(now) || observed.Edited {
+	if (pending && !asked.After(now)) || observed.Edited {
 		observed.MemberHash, observed.RestartHash = "", ""
 	}
+}
+
+// requestedRestart returns the time of the last kubectl rollout restart, and whether the pod has yet to restart for it.
+func requestedRestart(pod *corev1.Pod, set *appsv1.StatefulSet) (asked time.Time, pending bool) {
+	wish := set.Spec.Template.Annotations[annotationRestarted]
+	asked, err := time.Parse(time.RFC3339, wish)
+	newest := set.Status.UpdateRevision != "" && createdFrom(pod) == set.Status.UpdateRevision
+	// The time alone does not decide: if the user's clock is ahead, the new pod would be restarted as well.
+	fulfilled := newest || pod.Annotations[annotationRestarted] == wish || !pod.CreationTimestamp.Time.Before(asked)
+	return asked, err == nil && !fulfilled
 }
 
 func (r *Reader) workload(c resources.Cluster, live *appsv1.StatefulSet, unpulled bool) (state.Workload, error) {

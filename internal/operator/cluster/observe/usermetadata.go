@@ -69,9 +69,12 @@ func hasOutdatedLabels(c resources.Cluster, live *appsv1.StatefulSet) bool {
 
 // outdatedMetadata returns the pods, PVCs and Secrets whose labels or annotations differ from the spec.
 func (r *Reader) outdatedMetadata(ctx context.Context, c resources.Cluster, held inKubernetes) (outdated []state.Object) {
+	drifted := func(live client.Object) state.Object {
+		return state.Object{Kind: naming.KindOf(live), Name: live.GetName(), State: state.Drifted, Optional: true}
+	}
 	check := func(live client.Object) {
 		if UpdatedMetadata(c, live) != nil {
-			outdated = append(outdated, state.Object{Kind: naming.KindOf(live), Name: live.GetName(), State: state.Drifted, Optional: true})
+			outdated = append(outdated, drifted(live))
 		}
 	}
 	for i := range held.Pods {
@@ -83,6 +86,12 @@ func (r *Reader) outdatedMetadata(ctx context.Context, c resources.Cluster, held
 	template := c.Spec.Security.SecretTemplate
 	inUse := len(c.Spec.CommonLabels)+len(template.Labels)+len(template.Annotations)+len(outdated) > 0 ||
 		slices.ContainsFunc(certificates.ClientSecrets(held.planes), func(s *corev1.Secret) bool { return s.Annotations[resources.AnnotationUserMetadata] != "" })
+	for i := range held.Pods {
+		pod := &held.Pods[i]
+		if r.lacksUpdateRevision(c, pod, held.Workloads) && !slices.Contains(outdated, drifted(pod)) {
+			outdated = append(outdated, drifted(pod))
+		}
+	}
 	for i := range held.planes {
 		if ca := held.planes[i].AuthoritySecret; c.MustRetain(ca) {
 			check(ca)
