@@ -58,7 +58,7 @@ func Build(v *state.View, p plan.Plan) state.Report {
 		}
 	}
 	r.Version, r.DBSize = lowestVersion(r.Members), largestSize(r.Members)
-	r.Ready = fmt.Sprintf("%d/%d", r.ReadyMembers, v.Cluster.Spec.Size)
+	r.Ready = fmt.Sprintf("%d/%d", r.ReadyMembers, expectedMembers(v, r))
 	availability, progress, degradation := available(v, r, p), progressing(v, p), degraded(v, p)
 	switch {
 	case progress.Reason != v1alpha1.ReasonSettled:
@@ -235,4 +235,14 @@ func phase(v *state.View, r state.Report, p plan.Plan) v1alpha1.Phase {
 		return v1alpha1.PhaseDegraded
 	}
 	return v1alpha1.PhaseRunning
+}
+
+// expectedMembers returns the number with which status.ready compares the healthy members. The desired size is 0 as
+// soon as members are to stop, but they count during a restore, and until they have stopped for a hibernation.
+func expectedMembers(v *state.View, r state.Report) int {
+	spec := v.Cluster.Spec
+	if spec.Size == 0 && (spec.Restore != "" || r.ReadyMembers > 0) {
+		return len(r.Members)
+	}
+	return spec.Size
 }
