@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
@@ -422,6 +423,12 @@ func (w *Executor) deleteConfig(ctx context.Context, c resources.Cluster, step p
 // deleteObject deletes a supporting object of ours that should not exist any more.
 func (w *Executor) deleteObject(ctx context.Context, c resources.Cluster, step plan.DeleteObject) error {
 	surplus := c.Obsolete()
+	if step.Kind == plan.KindBudget && c.HasDisruptionBudget() {
+		if err := w.checkAllStopped(ctx, c); err != nil {
+			return err
+		}
+		surplus = c.Objects()
+	}
 	i := slices.IndexFunc(surplus, func(object client.Object) bool {
 		return object.GetObjectKind().GroupVersionKind().Kind == step.Kind && object.GetName() == step.Name
 	})
@@ -439,6 +446,23 @@ func (w *Executor) deleteObject(ctx context.Context, c resources.Cluster, step p
 		return &kube.StaleError{What: fmt.Sprintf("%s %s is not owned by this cluster", step.Kind, step.Name)}
 	}
 	return w.DeleteExactly(ctx, step.Kind, live, live.GetUID())
+}
+
+// checkAllStopped returns an error if a StatefulSet of the cluster has a replica.
+func (w *Executor) checkAllStopped(ctx context.Context, c resources.Cluster) error {
+	var sets appsv1.StatefulSetList
+	ours := client.MatchingLabels{v1alpha1.LabelCluster: c.Name}
+	if err := w.Live.List(ctx, &sets, client.InNamespace(c.Namespace), ours); err != nil {
+		return fmt.Errorf("listing the StatefulSets of EtcdCluster %s/%s: %w", c.Namespace, c.Name, err)
+	}
+	for i := range sets.Items {
+		set := &sets.Items[i]
+		stopped := set.DeletionTimestamp != nil || ptr.Deref(set.Spec.Replicas, 1) == 0
+		if !stopped && metav1.IsControlledBy(set, c.EtcdCluster) {
+			return &kube.StaleError{What: fmt.Sprintf("member %s was started", set.Name)}
+		}
+	}
+	return nil
 }
 
 // memberOf returns the part of a step from which the StatefulSet is built.

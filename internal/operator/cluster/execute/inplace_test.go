@@ -256,9 +256,21 @@ func TestDeleteObject(t *testing.T) {
 		}
 	}
 	s := executortest.NewServer(t)
-	for _, action := range []plan.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}, dropBudget} {
+	for _, action := range []plan.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}} {
 		if _, err := s.Do(executortest.Three(), action); err == nil || kube.IsRetryable(err) || len(s.Writes) > 0 {
 			t.Errorf("%s %s is never to be deleted of three members: %v", action.Kind, action.Name, err)
+		}
+	}
+}
+
+func TestDeleteObject_KeepsTheBudgetOfRunningMembers(t *testing.T) {
+	for replicas := range int32(2) {
+		set := executortest.Observed().Desired.StatefulSet(resources.Member{Name: "demo-0", Stopped: replicas == 0})
+		budget := &policyv1.PodDisruptionBudget{ObjectMeta: ours()}
+		s := executortest.NewServer(t, set, budget)
+		_, err := s.Do(executortest.Three(), dropBudget)
+		if kept := s.Exists(t, budget); kept != (replicas > 0) || executortest.IsStale(err) != kept {
+			t.Errorf("with %d replicas, the PDB is kept: %t, error: %v", replicas, kept, err)
 		}
 	}
 }

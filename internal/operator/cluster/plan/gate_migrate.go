@@ -54,7 +54,7 @@ func checkSource(v *state.View, p *Plan) bool {
 	case !p.Blocked.IsZero():
 	case !refusal.IsZero():
 		p.Blocked = refusal
-	case !v.Migration.Checks.Done, slices.ContainsFunc(v.Objects, func(o state.Object) bool { return o.State == state.Missing }):
+	case !v.Migration.Checks.Done, slices.ContainsFunc(v.Objects, isAwaited):
 		p.Progress = doing
 	case backup.Name != "" && !backup.Completed:
 		doing.Activity, doing.Name = BackingUpSource, backup.Name
@@ -68,6 +68,10 @@ func checkSource(v *state.View, p *Plan) bool {
 	cleanUp(v, p)
 	return false
 }
+
+// isAwaited reports whether an object is missing that must exist before the first member is added. The PDB is only
+// created with that member's StatefulSet.
+func isAwaited(o state.Object) bool { return o.State == state.Missing && o.Kind != KindBudget }
 
 // joinSource adds members one at a time. After the confirmation, it removes the source once they are complete.
 func joinSource(v *state.View, p *Plan) {

@@ -51,6 +51,7 @@ func For(v *state.View) Plan {
 	}
 	p := applyRules(v)
 	retryAdoption(v, &p)
+	dropUnusedBudget(v, &p)
 	if p.FixedPhase == "" {
 		cancelDrains(v, &p)
 	}
