@@ -389,7 +389,8 @@ spec:
     - name: forTheOperator
       expression: >-
         ['etcd.etcd.io/auth-revision', 'etcd.etcd.io/begins-with', 'etcd.etcd.io/mirrors', 'etcd.etcd.io/restore', 'etcd.etcd.io/restore-rests-on', 'etcd.etcd.io/restored-cluster-id',
-        'etcd.etcd.io/restored-from', 'etcd.etcd.io/restored-revision', 'etcd.etcd.io/restored-size', 'etcd.etcd.io/safety-for', 'etcd.etcd.io/scheduled-at']
+        'etcd.etcd.io/restored-from', 'etcd.etcd.io/restored-revision', 'etcd.etcd.io/restored-size', 'etcd.etcd.io/safety-for', 'etcd.etcd.io/scheduled-at',
+        'etcd.etcd.io/store-settings']
     - name: unknown
       expression: >-
         !has(object.metadata.annotations) ? [] : object.metadata.annotations.filter(name, name.startsWith('etcd.etcd.io/')
@@ -432,6 +433,9 @@ spec:
   matchConditions:
     - name: the-spec-changes
       expression: oldObject == null || object.spec != oldObject.spec
+    # A drill has the version of its cluster.
+    - name: not-the-operator
+      expression: "request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:{{ include "etcd-operator.serviceAccountName" . }}'"
   {{- $advisories := .Files.Get "advisories.yaml" | fromYaml }}
   variables:
     - name: parts

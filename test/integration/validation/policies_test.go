@@ -119,6 +119,8 @@ func TestAnnotations(t *testing.T) {
 		annotate(cluster, naming.AnnotationRestoredClusterID, naming.AnnotationBeginsWith, naming.AnnotationRestoredSize,
 			naming.AnnotationOrigin, naming.AnnotationRestoredRevision, catalog.AnnotationScheduledAt),
 		annotate(backup, v1alpha1.AnnotationKeep, naming.AnnotationSafetyFor, catalog.AnnotationScheduledAt),
+		annotate(cluster, declaredAnnotations(t, "EtcdCluster")...),
+		annotate(backup, declaredAnnotations(t, "EtcdBackup")...),
 	} {
 		if strings.Contains(known, "Warning") {
 			t.Errorf("it is warned of annotations that have a meaning: %s", known)
