@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/cobra"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
@@ -88,7 +87,7 @@ func (f resourceFlag) String() string {
 func (f resourceFlag) Set(value string) error {
 	for pair := range strings.SplitSeq(value, ",") {
 		name, amount, _ := strings.Cut(pair, "=")
-		quantity, err := resource.ParseQuantity(amount)
+		quantity, err := ParseQuantity(amount)
 		if err != nil || !slices.Contains([]string{"cpu", "memory", "ephemeral-storage"}, name) {
 			return fmt.Errorf("%q is not cpu, memory or ephemeral-storage with a quantity, such as memory=256Mi", pair)
 		}

@@ -29,6 +29,9 @@ func readStore(file string) (store *v1alpha1.BackupStore, agent v1alpha1.AgentSp
 	if err != nil {
 		return nil, agent, err
 	}
+	if err := checkQuantities(file, found.agent); err != nil {
+		return nil, agent, err
+	}
 	var pullSecrets []v1alpha1.SecretName
 	err = cmp.Or(
 		decodeField(file, "spec.backup.store", found.store, &store),

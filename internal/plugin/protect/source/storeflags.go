@@ -15,7 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
 )
 
-// defaultRegion is what the API server gives a store without a region. It never sees the one in a file.
+// defaultRegion is what the API server gives a store without a region. It never stores the one in a file.
 const defaultRegion = "us-east-1"
 
 // StoreFlags say in which store backups are.
@@ -58,6 +58,9 @@ func (p *StoreFlags) Backup(ctx context.Context, k *cli.Client, name string) (*v
 		}
 		if s3 := backup.Spec.Store.S3; s3 != nil && s3.Region == "" {
 			s3.Region = defaultRegion
+		}
+		if err := validate(ctx, k, p.File, v1alpha1.EtcdBackupSpec{Store: store, Agent: &agent}); err != nil {
+			return nil, err
 		}
 		backup.Spec.Agent = p.Agent(agent)
 		return backup, nil

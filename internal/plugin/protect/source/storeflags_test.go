@@ -15,6 +15,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/jobs"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kinds"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/plugin/cli"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/test/fixture/plugintest"
 )
 
 var at = time.Date(2026, 3, 1, 3, 15, 0, 0, time.UTC)
@@ -25,7 +26,7 @@ func TestStoreInAFileHasDefaults(t *testing.T) {
 	if err := os.WriteFile(file, []byte("s3: {bucket: a}"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	backup, err := (&StoreFlags{File: file}).Backup(t.Context(), &cli.Client{}, "list")
+	backup, err := (&StoreFlags{File: file}).Backup(t.Context(), plugintest.ClientWith(t), "list")
 	if err != nil {
 		t.Fatal(err)
 	}
