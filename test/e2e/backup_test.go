@@ -157,6 +157,7 @@ var _ = Describe("A backup", Label("backup"), func() {
 		b.WaitBackup("plain", "Complete", "ClusterUnavailable", patience, "EtcdCluster plain has no healthy voter")
 		made := b.verified("plain")
 		b.DeleteAndWait(made, patience)
+		b.ExpectAlert("KubeJobFailed", "gone") // The spec ends while this failure is current.
 		b.MustBackUp("gone", "plain", &store, func(s *v1alpha1.EtcdBackupSpec) { s.Path = made.Status.Path })
 		b.WaitBackup("gone", "Complete", "BackupFailed", patience, "it has no manifest, so the backup")
 	})

@@ -134,6 +134,7 @@ var _ = Describe("The recipe", Label("recipes"), func() {
 
 		By("recording the failed restore of damaged data")
 		damageSnapshots(ctx, prod.store, "loss")
+		prod.ExpectAlert("KubeJobFailed", "") // The data stays damaged, so every agent that reads it fails.
 		record, _, _ = a.night(nightly, 1)
 		Expect(record.Drill.Outcome).To(BeEquivalentTo("Failed"))
 		Expect(record.Drill.Message).NotTo(BeEmpty())
