@@ -14,8 +14,8 @@ var quantityPattern = regexp.MustCompile(
 // maxQuantityLength is far above the length of any real quantity.
 const maxQuantityLength = 64
 
-// ParseQuantity parses a quantity that the CRDs would accept. Kubernetes' own parser computes for hours on an exponent
-// such as that of 1e-999999999.
+// ParseQuantity parses a quantity that the CRDs would accept. Kubernetes' own parser hangs on a long exponent, as in
+// 1e-999999999.
 func ParseQuantity(text string) (resource.Quantity, error) {
 	if len(text) > maxQuantityLength || !quantityPattern.MatchString(text) {
 		return resource.Quantity{}, fmt.Errorf("%.*q is not a quantity, such as 500m or 256Mi", maxQuantityLength, text)

@@ -9,7 +9,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 )
 
-// WarningSuffix tells the warnings of the API server, its admission policies and its webhooks from the plugin's own.
+// WarningSuffix marks the warnings of the API server, including those of admission policies and webhooks.
 const WarningSuffix = " (from the API server)"
 
 // printWarnings returns a handler that prints each warning once.

@@ -256,7 +256,8 @@ func TestDeleteObject(t *testing.T) {
 		}
 	}
 	s := executortest.NewServer(t)
-	for _, action := range []plan.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}} {
+	needed := []plan.DeleteObject{{Kind: "Service", Name: "demo-client"}, {Kind: "NetworkPolicy", Name: "demo-0"}}
+	for _, action := range needed {
 		if _, err := s.Do(executortest.Three(), action); err == nil || kube.IsRetryable(err) || len(s.Writes) > 0 {
 			t.Errorf("%s %s is never to be deleted of three members: %v", action.Kind, action.Name, err)
 		}
