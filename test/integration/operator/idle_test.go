@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// writesToCreate is how many writes the creation of three members may take. It needs about 33: six for the status, nine for supporting
-// objects, six for Secrets, and for each member two for its StatefulSet, one for its PVC and one for its pod. The other ten allow for
-// writes that are repeated while the cache lags.
-const writesToCreate = 33 + 10
+// writesToCreate is how many writes the creation of three members may take. It needs about 36: six for the status, nine
+// for supporting objects, six for Secrets, and for each member two for its StatefulSet, one for its PVC and two for its
+// pod. The other ten allow for writes that are repeated while the cache lags.
+const writesToCreate = 36 + 10
 
 func TestCreationTakesFewWrites(t *testing.T) {
 	t.Parallel()

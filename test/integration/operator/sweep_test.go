@@ -340,7 +340,7 @@ func TestScalingTakesFewWrites(t *testing.T) {
 	for _, to := range []struct {
 		size   int32
 		writes int
-	}{{3, 16 + 3}, {1, 12 + 2*3}} {
+	}{{3, 19 + 3}, {1, 12 + 2*3}} {
 		before := len(w.all())
 		s.change(size(to.size))
 		s.tidy(longPatience)

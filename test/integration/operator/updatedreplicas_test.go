@@ -38,6 +38,7 @@ func (s *scene) countsAsUpdated() {
 func TestKubernetesStatus_ShowsNoProblemOfAHealthyCluster(t *testing.T) {
 	t.Parallel()
 	s := newScene(t)
+	s.operate()
 	s.running(1)
 	s.countsAsUpdated()
 	first := s.pods()["demo-0-0"].UID
