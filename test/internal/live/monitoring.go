@@ -207,7 +207,7 @@ func (k *Kubernetes) takeWarnings(ctx context.Context) ([]string, error) {
 // operatorWarnings returns the warnings in the operator's log that concern a namespace, or that name none.
 func operatorWarnings(log, namespace string) (warnings []string) {
 	for line := range strings.Lines(log) {
-		var entry struct{ Msg, Namespace, Warning string }
+		var entry struct{ Namespace, Warning string }
 		if !strings.Contains(line, kube.WarningMessage) || json.Unmarshal([]byte(line), &entry) != nil {
 			continue
 		}
