@@ -35,7 +35,7 @@ generate() {
   cp internal/advisory/advisories.yaml charts/etcd-operator/advisories.yaml
   mkdir -p docs/reference
   crd-ref-docs --source-path=api --config=hack/crd-ref-docs.yaml --renderer=markdown \
-    --templates-dir=hack/api-docs --output-path=docs/reference/api.md --log-level=ERROR
+    --templates-dir=hack/api-docs --output-path=docs/reference/api.md --max-depth=20 --log-level=ERROR
   helm-docs --chart-search-root=charts --sort-values-order=file --log-level=warning
   go test -vet=off ./internal/agent ./test/docs ./internal/operator/metrics -run 'Reference$' -args -update
 }

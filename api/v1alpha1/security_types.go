@@ -204,6 +204,104 @@ type CertManagerSource struct {
 	// IssuerRef is the issuer. It must write its CA to ca.crt in the Secrets that it issues.
 	// +required
 	IssuerRef IssuerReference `json:"issuerRef"`
+
+	// PrivateKey is the type of the certificates' keys. Defaults to ECDSA with 256 bits.
+	// +optional
+	PrivateKey *CertificatePrivateKey `json:"privateKey,omitempty"`
+
+	// Subject adds attributes to the subject of each certificate. The operator sets the common name, because etcd
+	// uses it as the user name.
+	// +optional
+	Subject *CertificateSubject `json:"subject,omitempty"`
+}
+
+// KeyAlgorithm is the algorithm of a private key.
+// +kubebuilder:validation:Enum=RSA;ECDSA;Ed25519
+type KeyAlgorithm string
+
+// The algorithms that cert-manager supports.
+const (
+	KeyAlgorithmRSA     KeyAlgorithm = "RSA"
+	KeyAlgorithmECDSA   KeyAlgorithm = "ECDSA"
+	KeyAlgorithmEd25519 KeyAlgorithm = "Ed25519"
+)
+
+// CertificatePrivateKey is the type of key that cert-manager generates.
+//
+// +kubebuilder:validation:XValidation:rule=`!has(self.size) || !has(self.algorithm) || (self.algorithm == 'RSA' ? self.size in [2048, 3072, 4096, 8192] : self.algorithm == 'ECDSA' && self.size in [256, 384, 521])`,message="privateKey.size must be 2048, 3072, 4096 or 8192 for RSA, 256, 384 or 521 for ECDSA, and unset for Ed25519"
+type CertificatePrivateKey struct {
+	// Algorithm is RSA, ECDSA or Ed25519.
+	// +required
+	Algorithm KeyAlgorithm `json:"algorithm"`
+
+	// Size in bits. Defaults to 2048 for RSA, and to 256 for ECDSA.
+	// +optional
+	Size int32 `json:"size,omitempty"`
+}
+
+// CertificateSubject has the fields of spec.subject in a Certificate of cert-manager.
+type CertificateSubject struct {
+	// Organizations (O).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	Organizations []string `json:"organizations,omitempty"`
+
+	// OrganizationalUnits (OU).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	OrganizationalUnits []string `json:"organizationalUnits,omitempty"`
+
+	// Countries (C).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	Countries []string `json:"countries,omitempty"`
+
+	// Provinces (ST).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	Provinces []string `json:"provinces,omitempty"`
+
+	// Localities (L).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	Localities []string `json:"localities,omitempty"`
+
+	// StreetAddresses (STREET).
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	StreetAddresses []string `json:"streetAddresses,omitempty"`
+
+	// PostalCodes of the subject.
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=128
+	// +optional
+	PostalCodes []string `json:"postalCodes,omitempty"`
+
+	// SerialNumber of the subject, which is not the certificate's serial number.
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	// +optional
+	SerialNumber string `json:"serialNumber,omitempty"`
 }
 
 // IssuerReference names an issuer of cert-manager.

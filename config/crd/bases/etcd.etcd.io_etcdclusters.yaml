@@ -4602,6 +4602,109 @@ spec:
                                     required:
                                     - name
                                     type: object
+                                  privateKey:
+                                    description: PrivateKey is the type of the certificates'
+                                      keys. Defaults to ECDSA with 256 bits.
+                                    properties:
+                                      algorithm:
+                                        description: Algorithm is RSA, ECDSA or Ed25519.
+                                        enum:
+                                        - RSA
+                                        - ECDSA
+                                        - Ed25519
+                                        type: string
+                                      size:
+                                        description: Size in bits. Defaults to 2048
+                                          for RSA, and to 256 for ECDSA.
+                                        format: int32
+                                        maximum: 2147483647
+                                        minimum: -2147483648
+                                        type: integer
+                                    required:
+                                    - algorithm
+                                    type: object
+                                    x-kubernetes-validations:
+                                    - message: privateKey.size must be 2048, 3072,
+                                        4096 or 8192 for RSA, 256, 384 or 521 for
+                                        ECDSA, and unset for Ed25519
+                                      rule: '!has(self.size)||!has(self.algorithm)||(self.algorithm==''RSA''
+                                        ? self.size in [2048,3072,4096,8192]:self.algorithm==''ECDSA''&&self.size
+                                        in [256,384,521])'
+                                  subject:
+                                    description: |-
+                                      Subject adds attributes to the subject of each certificate. The operator sets the common name, because etcd
+                                      uses it as the user name.
+                                    properties:
+                                      countries:
+                                        description: Countries (C).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      localities:
+                                        description: Localities (L).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      organizationalUnits:
+                                        description: OrganizationalUnits (OU).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      organizations:
+                                        description: Organizations (O).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      postalCodes:
+                                        description: PostalCodes of the subject.
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      provinces:
+                                        description: Provinces (ST).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      serialNumber:
+                                        description: SerialNumber of the subject,
+                                          which is not the certificate's serial number.
+                                        maxLength: 64
+                                        minLength: 1
+                                        type: string
+                                      streetAddresses:
+                                        description: StreetAddresses (STREET).
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    type: object
                                 required:
                                 - issuerRef
                                 type: object
@@ -4712,6 +4815,92 @@ spec:
                                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                                     required:
                                     - name
+                                    type: object
+                                  privateKey:
+                                    properties:
+                                      algorithm:
+                                        enum:
+                                        - RSA
+                                        - ECDSA
+                                        - Ed25519
+                                        type: string
+                                      size:
+                                        format: int32
+                                        maximum: 2147483647
+                                        minimum: -2147483648
+                                        type: integer
+                                    required:
+                                    - algorithm
+                                    type: object
+                                    x-kubernetes-validations:
+                                    - message: privateKey.size must be 2048, 3072,
+                                        4096 or 8192 for RSA, 256, 384 or 521 for
+                                        ECDSA, and unset for Ed25519
+                                      rule: '!has(self.size)||!has(self.algorithm)||(self.algorithm==''RSA''
+                                        ? self.size in [2048,3072,4096,8192]:self.algorithm==''ECDSA''&&self.size
+                                        in [256,384,521])'
+                                  subject:
+                                    properties:
+                                      countries:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      localities:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      organizationalUnits:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      organizations:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      postalCodes:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      provinces:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                      serialNumber:
+                                        maxLength: 64
+                                        minLength: 1
+                                        type: string
+                                      streetAddresses:
+                                        items:
+                                          maxLength: 128
+                                          minLength: 1
+                                          type: string
+                                        maxItems: 8
+                                        type: array
+                                        x-kubernetes-list-type: atomic
                                     type: object
                                 required:
                                 - issuerRef

@@ -1,14 +1,18 @@
 package certificates
 
 import (
+	"cmp"
 	"crypto/x509"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/resources"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/state"
@@ -62,21 +66,26 @@ func (p *Plane) keepReserves(secrets map[string]*corev1.Secret) []Certificate {
 
 // Requests are the objects that ask cert-manager for certificates of a plane; none if another source is asked for.
 func Requests(c resources.Cluster, plane state.PlaneName, certificates []Certificate) (requests []*unstructured.Unstructured) {
-	issuer := c.TLS().Issuer(plane)
-	if issuer == nil {
+	settings := c.TLS().Issuer(plane)
+	if settings == nil {
 		return nil
 	}
+	issuer := settings.IssuerRef
+	key := ptr.Deref(settings.PrivateKey, v1alpha1.CertificatePrivateKey{Algorithm: v1alpha1.KeyAlgorithmECDSA})
 	for _, wanted := range certificates {
 		usages := []any{"digital signature", "client auth"}
 		if wanted.Request.Server {
 			usages = append(usages, "server auth")
+		}
+		if key.Algorithm == v1alpha1.KeyAlgorithmRSA {
+			usages = append(usages, "key encipherment") // The RSA key exchange of TLS 1.2 needs it.
 		}
 		spec := map[string]any{
 			"secretName":     wanted.From,
 			"secretTemplate": map[string]any{"labels": texts(c.Names().Meta(wanted.From, c.Names().KeptLabels()).Labels)},
 			"duration":       (wanted.Request.Life + wanted.Request.Reserve).String(),
 			"usages":         usages,
-			"privateKey":     map[string]any{"algorithm": "ECDSA", "size": int64(256), "encoding": "PKCS8", "rotationPolicy": "Always"},
+			"privateKey":     privateKeyFields(key),
 			"issuerRef":      map[string]any{"name": issuer.Name, "kind": issuer.Kind, "group": issuer.Group},
 		}
 		if reserve := wanted.Request.Reserve; reserve > 0 {
@@ -84,6 +93,9 @@ func Requests(c resources.Cluster, plane state.PlaneName, certificates []Certifi
 		}
 		if wanted.Request.CommonName != "" {
 			spec["commonName"] = wanted.Request.CommonName
+		}
+		if subject := subjectFields(ptr.Deref(settings.Subject, v1alpha1.CertificateSubject{})); len(subject) > 0 {
+			spec["subject"] = subject
 		}
 		var names, addresses []any
 		for _, name := range wanted.Request.DNSNames {
@@ -111,6 +123,26 @@ func Requests(c resources.Cluster, plane state.PlaneName, certificates []Certifi
 		requests = append(requests, request)
 	}
 	return requests
+}
+
+// privateKeyFields returns spec.privateKey of a Certificate.
+func privateKeyFields(key v1alpha1.CertificatePrivateKey) map[string]any {
+	fields := map[string]any{"algorithm": string(key.Algorithm), "encoding": "PKCS8", "rotationPolicy": "Always"}
+	switch key.Algorithm {
+	case v1alpha1.KeyAlgorithmRSA:
+		fields["size"] = int64(cmp.Or(key.Size, 2048))
+	case v1alpha1.KeyAlgorithmECDSA:
+		fields["size"] = int64(cmp.Or(key.Size, 256))
+	case v1alpha1.KeyAlgorithmEd25519: // It has only one size.
+	}
+	return fields
+}
+
+// subjectFields returns spec.subject of a Certificate.
+func subjectFields(subject v1alpha1.CertificateSubject) map[string]any {
+	// The conversion cannot fail for a struct of strings.
+	fields, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&subject)
+	return fields
 }
 
 // RequestLabels are on the objects that ask cert-manager for the certificates of a plane.

@@ -35,14 +35,14 @@ func (c Cluster) DeclaredNames() *task.Declared {
 	return names
 }
 
-// Issuer is that of cert-manager for a plane; nil if another source is asked for.
-func (c TLS) Issuer(plane state.PlaneName) *v1alpha1.IssuerReference {
+// Issuer returns the cert-manager settings for client TLS or peer TLS. It is nil with any other source.
+func (c TLS) Issuer(plane state.PlaneName) *v1alpha1.CertManagerSource {
 	tls := c.Spec.Security.TLS
 	switch {
 	case plane == state.PlaneClient && tls.Client.Source != nil && tls.Client.Source.CertManager != nil:
-		return &tls.Client.Source.CertManager.IssuerRef
+		return tls.Client.Source.CertManager
 	case plane == state.PlanePeer && tls.Peer.Source != nil && tls.Peer.Source.CertManager != nil:
-		return &tls.Peer.Source.CertManager.IssuerRef
+		return tls.Peer.Source.CertManager
 	}
 	return nil
 }

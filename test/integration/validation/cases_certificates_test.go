@@ -31,6 +31,14 @@ var certificateRefusals = []refusal{
 	fromSource("peer", "a kind in lower case", "{certManager: {issuerRef: {name: a, kind: issuer}}}", "issuerRef.kind", "must be the kind of an issuer"),
 	fromSource("peer", "an empty kind", "{certManager: {issuerRef: {name: a, kind: ''}}}", "issuerRef.kind", "must be the kind of an issuer"),
 	fromSource("peer", "a group with its version", "{certManager: {issuerRef: {name: a, group: cert-manager.io/v1}}}", "issuerRef.group", "must be an API group"),
+	fromIssuer("privateKey: {size: 2048}", "privateKey.algorithm", "Required value"),
+	fromIssuer("privateKey: {algorithm: rsa}", "privateKey.algorithm", "Unsupported value"),
+	fromIssuer("privateKey: {algorithm: RSA, size: 1024}", "privateKey.size must be"),
+	fromIssuer("privateKey: {algorithm: RSA, size: 256}", "privateKey.size must be"),
+	fromIssuer("privateKey: {algorithm: ECDSA, size: 2048}", "privateKey.size must be"),
+	fromIssuer("privateKey: {algorithm: Ed25519, size: 256}", "privateKey.size must be"),
+	fromIssuer("subject: {commonName: root}", "subject.commonName", "unknown field"),
+	fromIssuer("subject: {organizations: ['']}", "subject.organizations[0]", "at least 1"),
 
 	{name: "minutes of cert-manager's", spec: "security: {tls: {certificates: {duration: 59m}, client: {source: {certManager: {issuerRef: {name: a}}}}}}", want: []string{"spec.security.tls", "duration must be at least 1h with cert-manager"}},
 	{name: "minutes of cert-manager's for members", spec: "security: {tls: {certificates: {duration: 59m}, peer: {source: {certManager: {issuerRef: {name: a}}}}}}", want: []string{"duration must be at least 1h with cert-manager"}},
@@ -59,6 +67,10 @@ func fromSource(plane, name, source string, want ...string) refusal {
 		name: name + " of certificates for " + plane + "s", spec: fmt.Sprintf("security: {tls: {%s: {source: %s}}}", plane, source),
 		want: append([]string{"spec.security.tls." + plane + ".source"}, want...),
 	}
+}
+
+func fromIssuer(settings string, want ...string) refusal {
+	return fromSource("client", settings, "{certManager: {issuerRef: {name: a}, "+settings+"}}", want...)
 }
 
 func overlap(value string, want ...string) refusal {

@@ -32,8 +32,10 @@ const (
 	completeContainer = `image: example.com/a, imagePullPolicy: Always, command: [a], args: [b],
 		env: [{name: A, value: b}], resources: {limits: {cpu: 1500m}}, volumeMounts: [{name: a, mountPath: /a}]`
 	completeProbe  = "{failureThreshold: 5, periodSeconds: 5, timeoutSeconds: 5}"
-	completeIssuer = "{certManager: {issuerRef: {name: a, kind: Issuer, group: cert-manager.io}}}"
-	completePeers  = `[{anyone: {}}, {ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}},
+	completeIssuer = `{certManager: {issuerRef: {name: a, kind: Issuer, group: cert-manager.io},
+		privateKey: {algorithm: RSA, size: 3072}, subject: {organizations: [b, a], organizationalUnits: [a],
+		countries: [DE], provinces: [a], localities: [a], streetAddresses: [a], postalCodes: [a], serialNumber: a}}}`
+	completePeers = `[{anyone: {}}, {ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}},
 		{podSelector: {matchLabels: {a: b}}, namespaceSelector: {}}]`
 	completeObject = "{kind: cm, name: a, namespace: shop, etcdPrefix: /registry}"
 )
