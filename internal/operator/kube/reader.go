@@ -23,6 +23,8 @@ type Reader struct {
 	Cache client.Reader
 	// Live reads from the API server.
 	Live client.Reader
+	// DryRun sends writes that the API server checks, but does not store. It is nil outside the operator.
+	DryRun client.Writer
 	// Domain is the DNS domain of the Kubernetes cluster.
 	Domain string
 	// Operator identifies the operator's own pods.

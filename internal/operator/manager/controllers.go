@@ -117,6 +117,7 @@ type wiring struct {
 func (w wiring) frame() *reconcile.Frame {
 	cached, live := w.mgr.GetClient(), w.mgr.GetAPIReader()
 	reader := &kube.Reader{Cache: cached, Live: live, Domain: w.Domain, Operator: w.Operator, Now: w.Now, OpenShift: w.OpenShift}
+	reader.DryRun = client.NewDryRunClient(cached)
 	if reader.Now == nil {
 		reader.Now = time.Now
 	}

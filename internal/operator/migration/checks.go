@@ -62,6 +62,9 @@ func (r *Reader) Check(ctx context.Context, c resources.Cluster, joiner Joiner, 
 	if m.Checks.ClientTrust, err = r.clientTrust(ctx, c, joiner); err != nil {
 		return err
 	}
+	if m.Checks.Hostnames, err = r.checkHostnames(ctx, c); err != nil {
+		return err
+	}
 	m.Backup, err = r.backup(ctx, c)
 	return err
 }

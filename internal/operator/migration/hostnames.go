@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/errtext"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/migration/plan"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
@@ -58,6 +59,32 @@ func asEndpoints(c resources.Cluster, alias string, slice *discoveryv1.EndpointS
 	object := &endpoints{ObjectMeta: c.Names().Meta(alias, labels)}
 	object.Subsets = append(object.Subsets, subset)
 	return object
+}
+
+// checkHostnames returns why the hostnames of an alias cannot be published. A migration publishes them only after its
+// confirmation, when it can no longer be aborted, so this sends the same objects as dry runs.
+func (r *Reader) checkHostnames(ctx context.Context, c resources.Cluster) (string, error) {
+	service := &corev1.Service{}
+	key := client.ObjectKey{Namespace: c.Namespace, Name: c.Names().ClientService()}
+	// No member joins before this Service exists.
+	if exists, err := kube.Read(ctx, r.Cache, key, service); !exists || r.DryRun == nil {
+		return "", err
+	}
+	for _, alias := range c.Spec.Services.Aliases {
+		if len(alias.Hostnames) == 0 {
+			continue
+		}
+		slice := hostnamesSlice(c, alias.Name, alias.Hostnames, service.Spec.ClusterIP)
+		for _, object := range []client.Object{slice, asEndpoints(c, alias.Name, slice)} {
+			// The API server reports that a name is taken only after it has admitted the object.
+			if cause := client.IgnoreAlreadyExists(r.DryRun.Create(ctx, object)); cause != nil {
+				return fmt.Sprintf("cannot publish the hostnames of Service %s. On OpenShift, grant the operator "+
+					"create on endpointslices/restricted and endpoints/restricted. Cause: %s",
+					alias.Name, errtext.Line(cause)), nil
+			}
+		}
+	}
+	return "", nil
 }
 
 // readHostnames adds the published hostnames to a headless alias.

@@ -81,6 +81,8 @@ type SourceChecks struct {
 	ClientTrust string
 	// V2 is why the source's v2 data prevents joining.
 	V2 string
+	// Hostnames is why the hostnames of an alias could not be published after the confirmation.
+	Hostnames string
 }
 
 // PeerProbe is the result of connecting to the peer URL of a source member. Fault is empty if a new member could connect.

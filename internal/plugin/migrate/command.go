@@ -46,7 +46,11 @@ func migrateCommand(access *cli.Access) *cobra.Command {
 				return err
 			}
 			flags.StatefulSet = name
-			return migrate(command.Context(), k, &flags, command.OutOrStdout())
+			err = migrate(command.Context(), k, &flags, command.OutOrStdout())
+			if err != nil && flags.apply {
+				return fmt.Errorf("%w\n%s", err, outlookOfSource(command.Context(), k, name))
+			}
+			return err
 		},
 	}
 	command.Flags().StringVar(&flags.Name, "name", "", "Name of the EtcdCluster. Defaults to the StatefulSet's name with the suffix -cluster")

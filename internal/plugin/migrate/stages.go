@@ -90,7 +90,12 @@ func (c *stageChange) set(ctx context.Context, stage v1alpha1.MigrationStage, en
 	if !c.waits.Enabled {
 		return nil
 	}
-	return followMigration(ctx, c.Client, c.cluster.Name, end, c.waits.Timeout, c.out)
+	if err := followMigration(ctx, c.Client, c.cluster.Name, end, c.waits.Timeout, c.out); err != nil {
+		return fmt.Errorf("%w\n%s", err, outlook(ctx, c.Client, func(cluster *v1alpha1.EtcdCluster) bool {
+			return cluster.Name == c.cluster.Name
+		}))
+	}
+	return nil
 }
 
 func (c *stageChange) abort(ctx context.Context) error {

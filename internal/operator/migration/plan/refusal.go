@@ -45,6 +45,8 @@ func Refusal(v *state.View) reporting.Problem {
 		return refused(v.Migration.Checks.V2)
 	case v.Migration.Checks.ClientTrust != "" && len(v.Aliases) > 0:
 		return refused(v.Migration.Checks.ClientTrust)
+	case v.Migration.Checks.Hostnames != "":
+		return refused(v.Migration.Checks.Hostnames)
 	case v.Migration.Backup.Failure != "":
 		return refused(v.Migration.Backup.Failure)
 	}
