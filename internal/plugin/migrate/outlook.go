@@ -22,8 +22,8 @@ func outlookOfSource(ctx context.Context, k *cli.Client, statefulSet string) str
 	})
 }
 
-// outlook describes whether a migration continues after the plugin has failed. The operator runs it from the EtcdCluster, so
-// only that object has the answer. matches is called for the clusters that have spec.migration.
+// outlook describes whether a migration continues after the plugin has failed. The operator runs it from the
+// EtcdCluster, so only that object has the answer. matches is called for the clusters that have spec.migration.
 func outlook(ctx context.Context, k *cli.Client, matches func(*v1alpha1.EtcdCluster) bool) string {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outlookTimeout)
 	defer cancel()
