@@ -80,6 +80,16 @@ func TestFailedVerification_IsRetriedForOtherSettingsWithoutItsJob(t *testing.T)
 	}
 }
 
+func TestFailedVerification_OfAnEarlierReleaseIsRecordedBeforeItsJobGoes(t *testing.T) {
+	w := afterFailure(t, task.Verify)
+	w.Recorded.LastFailure = nil
+	w.Superseded = true
+	w.step()
+	if failure := w.Recorded.Failure(task.Verify); len(w.Agents) > 0 || failure == nil || failure.AgentHash != "first" {
+		t.Errorf("the Jobs are %+v, and the record is %+v", w.Agents, failure)
+	}
+}
+
 func TestFailedDeletion_KeepsItsCauseButNoJob(t *testing.T) {
 	w := afterFailure(t, task.Delete)
 	if len(w.Agents) > 0 {

@@ -24,6 +24,9 @@ func (o Observation) verify(d *Decision) {
 		o.endAgents(d, task.Verify) // It would only compare the backup with what that member had.
 		o.conclude(d, reporting.Unknown, v1alpha1.ReasonMemberWasWrong, o.Doubt)
 	case o.isConcluded():
+		if job := o.Agents[task.Verify]; job.State() == reporting.JobFailed {
+			o.recordFailure(d, task.Verify, job.Message) // Earlier releases kept the failure only in the Job.
+		}
 		o.endAgents(d, task.Verify)
 		if o.awaitsTurn() {
 			d.requeueWithin(betweenTrials)
