@@ -101,7 +101,10 @@ var _ = Describe("An archived cluster under a kube-apiserver", Label("undo"), fu
 			}
 			return nil
 		})
-		Expect(other.Plugin("recover " + k.Namespace + "/demo --store " + storeFile + live.ImageFlag())).To(And(ContainSubstring("from the archive"), ContainSubstring("kind: EtcdCluster")))
+		// The backup that follows the rollback may have the last write too, and may be copied before the archive.
+		command := "recover " + k.Namespace + "/demo --store " + storeFile + live.ImageFlag()
+		Eventually(other.Plugin, patience).WithArguments(command).
+			Should(And(ContainSubstring("from the archive"), ContainSubstring("kind: EtcdCluster")))
 		other.Plugin(fmt.Sprintf("recover %s/demo --store %s --identity-file %s --apply", k.Namespace, storeFile, keyFile) + live.ImageFlag())
 		there := backups{other, b.store}
 		Expect(there.everything(there.client("demo"))).To(HaveKeyWithValue("last", "of all"), guarantee.Marker+"the last archived write is lost")
