@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/meta"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -16,6 +16,7 @@ import (
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/kube"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/naming"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reconcile"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
 	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/task"
 )
 
@@ -27,19 +28,27 @@ func (r *Reader) observeFailures(ctx context.Context, o *Observed) (err error) {
 		newKey := b.Cluster.EtcdCluster != nil && predatesKey(b.Cluster.EtcdCluster, kind, failure.Time.Time, o.Now)
 		o.FailureOutdated = newKey || isOutdated(b, kind, failure.AgentHash)
 	}
-	switch {
-	case o.Recorded.Failure(task.Delete) != nil:
+	if o.Recorded.Failure(task.Delete) != nil {
 		o.OtherDeletions, err = r.otherDeletions(ctx, b.EtcdBackup)
-	case o.Agents[task.Verify].Failed:
-		o.Superseded, err = r.laterBackupIs(ctx, b.EtcdBackup, v1alpha1.ConditionVerified)
-	case o.Agents[task.Backup].Failed, o.Agents[task.Inspect].Failed:
-		o.Superseded, err = r.laterBackupIs(ctx, b.EtcdBackup, v1alpha1.ConditionComplete)
+		return err
+	}
+	for _, kind := range []task.Kind{task.Backup, task.Inspect, task.Verify} {
+		if job := o.Agents[kind]; job.Failed {
+			o.Superseded, err = r.isSuperseded(ctx, b.EtcdBackup, kind, job.EndedAt)
+		}
 	}
 	return err
 }
 
-// laterBackupIs reports whether a condition is true for a later backup of the same cluster, external etcd or file.
-func (r *Reader) laterBackupIs(ctx context.Context, backup *v1alpha1.EtcdBackup, condition string) (bool, error) {
+// isSuperseded reports whether a later backup of the same cluster, external etcd or file has succeeded in a task. With
+// another spec.store, it is no later attempt unless it has also succeeded after the failure.
+func (r *Reader) isSuperseded(
+	ctx context.Context, backup *v1alpha1.EtcdBackup, kind task.Kind, failedAt time.Time,
+) (bool, error) {
+	condition := v1alpha1.ConditionComplete
+	if kind == task.Verify {
+		condition = v1alpha1.ConditionVerified
+	}
 	index, value := kube.BackupsByCluster, backup.Spec.ClusterRef.Name
 	if value == "" {
 		index, value = kube.BackupsByPhase, string(v1alpha1.BackupPhaseCompleted)
@@ -47,9 +56,13 @@ func (r *Reader) laterBackupIs(ctx context.Context, backup *v1alpha1.EtcdBackup,
 	subject := func(spec v1alpha1.EtcdBackupSpec) []any { return []any{spec.ClusterRef, spec.Source, spec.Snapshot} }
 	all, err := kube.Backups(ctx, r.Cache, backup.Namespace, index, value)
 	return slices.ContainsFunc(all, func(other v1alpha1.EtcdBackup) bool {
-		return backup.CreationTimestamp.Before(&other.CreationTimestamp) &&
-			meta.IsStatusConditionTrue(other.Status.Conditions, condition) &&
-			equality.Semantic.DeepEqual(subject(other.Spec), subject(backup.Spec))
+		success := reporting.FindCondition(other.Status.Conditions, condition)
+		if success.Status != reporting.True || !backup.CreationTimestamp.Before(&other.CreationTimestamp) {
+			return false
+		}
+		sameStore := equality.Semantic.DeepEqual(other.Spec.Store, backup.Spec.Store)
+		return equality.Semantic.DeepEqual(subject(other.Spec), subject(backup.Spec)) &&
+			(sameStore || success.LastTransitionTime.After(failedAt))
 	}), err
 }
 

@@ -21,6 +21,7 @@ func otherBackup(name, cluster string, created time.Duration, conditions ...stri
 		b.CreationTimestamp = metav1.NewTime(readertest.Now.Add(created))
 		for _, kind := range conditions {
 			condition := metav1.Condition{Type: kind, Status: metav1.ConditionTrue}
+			condition.LastTransitionTime = b.CreationTimestamp
 			b.Status.Conditions = append(b.Status.Conditions, condition)
 		}
 	})
@@ -28,19 +29,27 @@ func otherBackup(name, cluster string, created time.Duration, conditions ...stri
 
 func TestFailedJob_IsSupersededByALaterBackupOfItsCluster(t *testing.T) {
 	const complete, verified = v1alpha1.ConditionComplete, v1alpha1.ConditionVerified
+	elsewhere := func(created time.Duration) *v1alpha1.EtcdBackup {
+		b := otherBackup("other", "demo", created, complete)
+		b.Spec.Store = &v1alpha1.BackupStore{Volume: &v1alpha1.VolumeStore{ClaimName: "elsewhere"}}
+		return b
+	}
 	for name, test := range map[string]struct {
 		failed task.Kind
 		other  *v1alpha1.EtcdBackup
 		want   bool
 	}{
-		"a later backup":       {task.Backup, otherBackup("other", "demo", time.Hour, complete), true},
-		"an incomplete one":    {task.Backup, otherBackup("other", "demo", time.Hour), false},
-		"an earlier one":       {task.Backup, otherBackup("other", "demo", -time.Hour, complete), false},
-		"another cluster's":    {task.Backup, otherBackup("other", "shop", time.Hour, complete), false},
-		"a later verification": {task.Verify, otherBackup("other", "demo", time.Hour, complete, verified), true},
-		"no verification":      {task.Verify, otherBackup("other", "demo", time.Hour, complete), false},
+		"a later backup":        {task.Backup, otherBackup("other", "demo", time.Hour, complete), true},
+		"an incomplete one":     {task.Backup, otherBackup("other", "demo", time.Hour), false},
+		"an earlier one":        {task.Backup, otherBackup("other", "demo", -time.Hour, complete), false},
+		"during the retries":    {task.Backup, otherBackup("other", "demo", -time.Minute, complete), true},
+		"elsewhere, meanwhile":  {task.Backup, elsewhere(-time.Minute), false},
+		"elsewhere, afterwards": {task.Backup, elsewhere(time.Minute), true},
+		"another cluster's":     {task.Backup, otherBackup("other", "shop", time.Hour, complete), false},
+		"a later verification":  {task.Verify, otherBackup("other", "demo", time.Hour, complete, verified), true},
+		"no verification":       {task.Verify, otherBackup("other", "demo", time.Hour, complete), false},
 	} {
-		failed := otherBackup("nightly", "demo", 0)
+		failed := otherBackup("nightly", "demo", -10*time.Minute) // Its Job fails now.
 		job := readertest.OwnJob(naming.BackupJob("nightly", test.failed), "EtcdBackup", failed.UID, batchv1.JobFailed)
 		if got := backup(t, readertest.BackedUp().Add(job, test.other), failed).Superseded; got != test.want {
 			t.Errorf("%s: superseded is %t", name, got)
