@@ -77,6 +77,10 @@ func ObserveScheduled(b *v1alpha1.EtcdBackup) schedule.Backup {
 		Trouble: recorded.Trouble(), AwaitsCluster: recorded.Phase == v1alpha1.BackupPhasePending,
 		Doubtful: verified.Reason == v1alpha1.ReasonMemberWasWrong, Missing: recorded.Missing(),
 	}
+	if seen.Stuck { // The trouble of a complete backup is otherwise that of its verification.
+		deletion := recorded.Condition(v1alpha1.ConditionComplete)
+		seen.Trouble = reporting.Problem{Reason: deletion.Reason, Message: deletion.Message}
+	}
 	if path := strings.Split(recorded.Path, "/"); len(path) > 2 {
 		seen.Cluster = path[2]
 	}

@@ -73,5 +73,9 @@ func TestABackupWhoseDeletionFailed(t *testing.T) {
 		if backupctrl.ObserveScheduled(&backup).Stuck != stuck {
 			t.Errorf("%s: stuck is not %t", reason, stuck)
 		}
+		backup.Status.Conditions[0].Message = "access is denied"
+		if trouble := backupctrl.ObserveScheduled(&backup).Trouble; (trouble.Message == "access is denied") != stuck {
+			t.Errorf("%s: the trouble is %+v", reason, trouble)
+		}
 	}
 }
