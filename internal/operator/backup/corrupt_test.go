@@ -13,7 +13,8 @@ func TestReader_TakesCorruptionOnlyFromTheFindingOfADrill(t *testing.T) {
 		drilled := readertest.AGoodBackup()
 		drilled.Status.LastDrill = &v1alpha1.DrillStatus{Outcome: "Failed", Corrupt: corrupt, Message: "it is corrupt"}
 		got := backup(t, readertest.BackedUp(), drilled).Corruption
-		if strings.HasSuffix(got, "it is corrupt") != (corrupt != "") {
+		reported := strings.Contains(got, "it is corrupt") && strings.Contains(got, "backups adopt")
+		if reported != (corrupt != "") {
 			t.Errorf("with status.lastDrill.corrupt %q, the corruption is %q", corrupt, got)
 		}
 	}

@@ -1,6 +1,10 @@
 package catalog
 
-import "github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+import (
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/api/v1alpha1"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/kubectl"
+	"github.com/etcd-k8s-operator/etcd-k8s-operator/internal/operator/reporting"
+)
 
 // CorruptBase returns the base backup of the archive that the last drill has found corrupt, or "". fatal reports that
 // no earlier base backup could stand in for it.
@@ -21,10 +25,20 @@ func ArchiveIsCorrupt(cluster *v1alpha1.EtcdCluster) bool {
 	return fatal && cluster.Status.Archive != nil && cluster.Status.Archive.Base == base
 }
 
-// Corruption returns the message of the drill that has found an EtcdBackup corrupt, or "".
+// Corruption returns the finding of a drill that an EtcdBackup is corrupt, or "". A restore that refuses the backup
+// repeats it, so it has the way to use repaired data.
 func Corruption(backup *v1alpha1.EtcdBackup) string {
-	if drill := backup.Status.LastDrill; drill != nil && drill.Corrupt != "" {
-		return "A drill has found the backup corrupt: " + drill.Message
+	drill := backup.Status.LastDrill
+	if drill == nil || drill.Corrupt == "" {
+		return ""
 	}
-	return ""
+	adopt := kubectl.Namespace(backup.Namespace).AdoptBackup(backup.Status.Path)
+	if cluster := backup.Spec.ClusterRef.Name; cluster != "" && backup.Spec.Store == nil {
+		adopt = kubectl.Cluster(backup.Namespace, cluster).AdoptBackup(backup.Status.Path)
+	}
+	return "A drill has found the backup corrupt: " + reporting.FirstLine(drill.Message, maxFinding) +
+		". If you repair it in the store, run: " + adopt
 }
+
+// maxFinding leaves space for the command in a message, in bytes.
+const maxFinding = 512
