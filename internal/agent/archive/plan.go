@@ -135,9 +135,7 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 			if err == nil {
 				err = check(ctx, s, m)
 			}
-			if corrupt == "" && snapshot.IsCorrupt(err) {
-				corrupt = b.backup
-			}
+			corrupt = cmp.Or(corrupt, nameIfCorrupt(b.backup, err))
 			var differs *snapshot.DiffersError
 			switch {
 			case err == nil:
@@ -167,6 +165,14 @@ func plan(ctx context.Context, s objectstore.Store, c snapshot.Cluster, t Target
 		err = &snapshot.CorruptError{Backup: corrupt, Err: err}
 	}
 	return Recovery{}, err
+}
+
+// nameIfCorrupt returns the name of a base backup if its error proves corruption, and otherwise "".
+func nameIfCorrupt(name string, err error) string {
+	if snapshot.IsCorrupt(err) {
+		return name
+	}
+	return ""
 }
 
 func (t Target) isValid() bool { return t.Revision == 0 || t.Revision > 0 && t.Time.IsZero() }

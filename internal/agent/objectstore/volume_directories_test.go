@@ -54,7 +54,7 @@ func TestVolume_TidiesEmptyDirectoriesOfOneCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	write(t, filepath.Join(directory, "c/killed/.partial-1"), "")
+	write(t, filepath.Join(directory, "c", "killed", ".partial-1"), "")
 	if _, err := v.RemovePartial(t.Context(), "c/", time.Now().Add(time.Hour)); err != nil {
 		t.Fatal(err)
 	}

@@ -32,8 +32,8 @@ type Controller interface {
 	Watch(b *builder.Builder, from Sources)
 	// Report writes the status and the events of a result. A controller gets it by embedding a [Frame].
 	Report(ctx context.Context, result *Result) error
-	// rememberRefusal comes from the Frame, too.
-	rememberRefusal(name client.ObjectKey, err error) (ended bool)
+	// RememberRefusal comes from the Frame, too.
+	RememberRefusal(name client.ObjectKey, err error) (ended bool)
 }
 
 // Result is the outcome of [Controller.Plan]. It is empty if there is nothing to do.
@@ -103,7 +103,7 @@ func (r Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 	next := ctrl.Result{RequeueAfter: result.RequeueAfter}
 	if err = r.Report(ctx, result); err == nil {
 		err = run(ctx, result.Steps)
-		refusalEnded := r.rememberRefusal(request.NamespacedName, err)
+		refusalEnded := r.RememberRefusal(request.NamespacedName, err)
 		if refusalEnded || result.Continue || result.changesPhase() {
 			next.RequeueAfter = Immediately
 		}

@@ -54,9 +54,9 @@ func (r *Frame) Refused(object client.Object) RefusedStep {
 	return step
 }
 
-// rememberRefusal records the outcome of a reconcile's steps, and reports whether it ends a refusal. Any other error
+// RememberRefusal records the outcome of a reconcile's steps, and reports whether it ends a refusal. Any other error
 // does not show whether the refusal still holds.
-func (r *Frame) rememberRefusal(name client.ObjectKey, err error) (ended bool) {
+func (r *Frame) RememberRefusal(name client.ObjectKey, err error) (ended bool) {
 	switch {
 	case err == nil:
 		_, ended = r.refusals.LoadAndDelete(name)

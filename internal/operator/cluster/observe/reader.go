@@ -176,6 +176,13 @@ func (r *Reader) Observe(ctx context.Context, cluster *v1alpha1.EtcdCluster) (Ob
 	observed.VolumeCopies, observed.UnusedVolumes = inventory.SplitUnused(next, held.UnusedClaims)
 	mem.revisions.measureLag(&observed.Etcd, time.Now())
 	observed.Etcd.IdleFor = mem.lastEntry.idleFor(observed.Observation, steady)
+	return r.withDetails(ctx, cluster, next, observed)
+}
+
+// withDetails adds what is read only if the rest of the observation requires it.
+func (r *Reader) withDetails(
+	ctx context.Context, cluster *v1alpha1.EtcdCluster, next resources.Cluster, observed Observed,
+) (Observed, error) {
 	r.queryDetails(ctx, &observed)
 	if err := r.readBackups(ctx, cluster, next, &observed); err != nil {
 		return Observed{}, err

@@ -89,9 +89,13 @@ func Build(v *state.View, p plan.Plan) state.Report {
 	reportFinalBackup(v, p, &r)
 	r.Phase = phase(v, r, p)
 	r.Conditions = reporting.ForGeneration(r.ObservedGeneration, r.Conditions, readiness(v, r, p))
-	failures := withBackupFailures(v, withStalledOutage(v, withoutExpectedProblems(v, r)))
-	r.Incidents = trackIncidents(old, failures, v.Cluster.Spec.Size, v.Now)
+	r.Incidents = trackIncidents(old, failures(v, r), v.Cluster.Spec.Size, v.Now)
 	return keepFigures(r, old, v.Now, v.FleetSize)
+}
+
+// failures returns a report whose conditions are exactly those that open incidents.
+func failures(v *state.View, r state.Report) state.Report {
+	return withBackupFailures(v, withStalledOutage(v, withoutExpectedProblems(v, r)))
 }
 
 // reportAvailability sets the condition Available, and records the lineage when that is first true.

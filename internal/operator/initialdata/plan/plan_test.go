@@ -27,10 +27,11 @@ func TestDecide_JobsOfADay(t *testing.T) {
 		o.Now, o.Hash, o.Recorded.Hash = time.Unix(1.8e9, 0), "inputs", "inputs"
 		for end := o.Now.Add(24 * time.Hour); o.Now.Before(end); {
 			d := Decide(o)
-			switch o.Recorded, o.Condition = d.Status, d.Condition; {
-			case d.Job == reporting.StartJob:
+			o.Recorded, o.Condition = d.Status, d.Condition
+			switch d.Job {
+			case reporting.StartJob:
 				o.Job, jobs = reporting.Job{Exists: true, Ended: true, Result: test.result}, jobs+1
-			case d.Job == reporting.AbandonJob:
+			case reporting.AbandonJob:
 				o.Job = reporting.Job{}
 			default:
 				o.Now = o.Now.Add(d.RequeueAfter)
