@@ -146,7 +146,11 @@ storage:
 security:
   secretTemplate: {names: [a-root], labels: {team: shop}, annotations: {example.com/reflect: "true"}}
   tls:
-    client: {mode: Permissive, clientCertificates: Required, dnsNames: [etcd.example.com, "*.example.com", localhost], ipAddresses: [192.0.2.7, "2001:db8::1"], source: {certManager: {issuerRef: {name: team, kind: ClusterIssuer, group: cert-manager.io}}}}
+    client: {mode: Permissive, clientCertificates: Required, dnsNames: [etcd.example.com, "*.example.com", localhost],
+      ipAddresses: [192.0.2.7, "2001:db8::1"],
+      source: {certManager: {issuerRef: {name: team, kind: ClusterIssuer, group: cert-manager.io},
+        privateKey: {algorithm: ECDSA, size: 384}, subject: {organizations: [a], organizationalUnits: [a],
+          countries: [DE], provinces: [a], localities: [a], streetAddresses: [a], postalCodes: [a], serialNumber: a}}}}
     peer: {mode: Required, source: {secrets: {member: {name: given}}}}
     certificates: {duration: 1h, authorityDuration: 1h, overlap: 10m}
   auth:
